@@ -105,6 +105,7 @@ class ModuleArrowsTest {
           "shop.messages",
           "shop.resale",
           "shop.buyers",
+          "admin.cells",
           "admin.cluster",
           "admin.health",
           "admin.imports",

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api;
 
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
 import io.seatkeeper.server.api.admin.idempotency.IdempotencyCache;
 import io.seatkeeper.server.api.admin.restore.Quarantine;
@@ -53,6 +54,7 @@ public final class Api implements AutoCloseable {
     features = new FeatureGraph(context, keys, condition, fileSettings, handover);
     throttle = new RushThrottle(context.shards(), context.metrics(), context.background());
     context.readModel().start(context.scheduler(), context.metrics());
+    replicator().awaitFirstCopy();
     // It serves the stored certificate, and orders none in quarantine.
     features.setup().start(context.scheduler());
     quarantine =
@@ -126,6 +128,10 @@ public final class Api implements AutoCloseable {
   /** Returns the source of automatically issued certificates for the HTTPS listeners. */
   public CertificateRenewer certificates() {
     return features.setup().certificates();
+  }
+
+  public GlobalDataReplicator replicator() {
+    return features.replicator();
   }
 
   public EventDirectory events() {

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api;
 
 import io.seatkeeper.server.api.admin.analytics.AnalyticsFeature;
 import io.seatkeeper.server.api.admin.archive.ArchiveFeature;
+import io.seatkeeper.server.api.admin.cells.CellsFeature;
+import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.events.EventsFeature;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
 import io.seatkeeper.server.api.admin.imports.ListImportsFeature;
@@ -44,6 +46,7 @@ import java.util.List;
 final class FeatureGraph {
 
   private final EventDetailsFeature details;
+  private final CellsFeature cells;
   private final CustomTextsFeature texts;
   private final PaymentsFeature payments;
   private final SetupFeature setup;
@@ -198,6 +201,7 @@ final class FeatureGraph {
             checkout.consents()));
 
     // The admin layer.
+    cells = register(new CellsFeature(context, keys, StoredData.KINDS));
     register(
         new ListImportsFeature(
             context,
@@ -229,7 +233,8 @@ final class FeatureGraph {
                 receipts.wordingArchive(),
                 tickets.resalePolicy(),
                 payments.tills(),
-                StoredData.KINDS));
+                StoredData.KINDS,
+                cells.homeAssigner()));
     register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
     register(
         new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));
@@ -286,5 +291,9 @@ final class FeatureGraph {
 
   PaymentMethods paymentMethods() {
     return payments.paymentMethods();
+  }
+
+  GlobalDataReplicator replicator() {
+    return cells.replicator();
   }
 }

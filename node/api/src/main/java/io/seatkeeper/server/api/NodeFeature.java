@@ -20,7 +20,8 @@ final class NodeFeature extends ApiFeature {
                 keys,
                 staff,
                 context.proxies(),
-                context.time())
+                context.time(),
+                context.cells())
             .routes());
     addRoutes(
         new NodeEndpoints(context.shards(), context.metrics(), condition, context.restores())

@@ -18,6 +18,7 @@ import io.seatkeeper.replication.ShardUnavailableException;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.coordination.AddedShards;
 import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -121,6 +122,12 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
       throw new PeerRefusedException("There is no shard " + toShard + ". See admin shards.");
     }
     ShardPlacementView placed = placement(group);
+    if (Cell.ofPlacement(placed).isPresent()) {
+      throw new PeerRefusedException(
+          "Group "
+              + group
+              + " is in another cell. Groups move only between the shards of their cell.");
+    }
     Shard from = placed == null ? null : shards.named(placed.shard());
     for (Shard shard : from == null ? List.of(to) : List.of(from, to)) {
       if (!VersionedFeature.MOVING.isEnabledAt(shard.read(ShardView::behaviourVersion))) {

@@ -9,6 +9,7 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Copies to a shard the data that its events need: their workspace and the charts they are pinned
@@ -28,15 +28,15 @@ public record ShardProvisioner(IdempotentCommandSender sender) {
 
   /** Copies a workspace, unless it is there. */
   public void copyWorkspace(Shard from, Shard to, String workspace) throws InterruptedException {
-    if (to.read(view -> findWorkspace(view, workspace)) != null) {
+    if (to.read(view -> Workspaces.findOrNull(view, workspace)) != null) {
       return;
     }
-    WorkspaceView known = from.read(view -> findWorkspace(view, workspace));
+    WorkspaceView known = from.read(view -> Workspaces.findOrNull(view, workspace));
     if (known == null) {
       throw new IllegalStateException("no workspace " + workspace + " on " + from.name());
     }
     sendToleratingDuplicate(
-        to, workspaceCopyCommand(known), view -> findWorkspace(view, workspace) != null);
+        to, workspaceCopyCommand(known), view -> Workspaces.findOrNull(view, workspace) != null);
   }
 
   /** The command that copies a workspace to a shard. */
@@ -47,15 +47,6 @@ public record ShardProvisioner(IdempotentCommandSender sender) {
         known.secretKeyHash(),
         known.publicKeyHash(),
         known.tokenSecret());
-  }
-
-  private static @Nullable WorkspaceView findWorkspace(ShardView view, String name) {
-    for (WorkspaceView workspace : view.workspaces()) {
-      if (workspace.workspace().equals(name)) {
-        return workspace;
-      }
-    }
-    return null;
   }
 
   /** Copies a version of a chart, unless it is there. */

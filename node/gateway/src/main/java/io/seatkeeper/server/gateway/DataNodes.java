@@ -5,7 +5,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +17,26 @@ import org.jspecify.annotations.Nullable;
 final class DataNodes {
   private static final long EVERY_MILLIS = 500;
 
-  private final List<DataNode> all;
   private final LeaderCache leaderCache;
+  private volatile List<DataNode> all;
 
   DataNodes(List<String> addresses, TimeSource time) {
     this.leaderCache = new LeaderCache(time::nanos);
     all = addresses.stream().map(DataNode::new).toList();
+  }
+
+  /** Replaces the nodes, and keeps the state of those that remain. */
+  void setAddresses(List<String> addresses) {
+    Map<String, DataNode> known = new HashMap<>();
+    all.forEach(node -> known.put(node.address(), node));
+    all =
+        addresses.stream()
+            .map(
+                address ->
+                    Objects.requireNonNullElseGet(
+                        known.remove(address), () -> new DataNode(address)))
+            .toList();
+    known.values().forEach(node -> node.setReady(false));
   }
 
   List<DataNode> all() {
@@ -31,9 +48,19 @@ final class DataNodes {
   }
 
   void startPolling(Vertx vertx, HttpClient client, boolean tls) {
-    List<DataNodeMonitor> monitors =
-        all.stream().map(node -> new DataNodeMonitor(vertx, client, tls, node)).toList();
-    vertx.setPeriodic(1, EVERY_MILLIS, _ -> monitors.forEach(DataNodeMonitor::poll));
+    Map<DataNode, DataNodeMonitor> monitors = new HashMap<>();
+    vertx.setPeriodic(
+        1,
+        EVERY_MILLIS,
+        _ -> {
+          List<DataNode> nodes = all;
+          monitors.keySet().retainAll(nodes);
+          for (DataNode node : nodes) {
+            monitors
+                .computeIfAbsent(node, _ -> new DataNodeMonitor(vertx, client, tls, node))
+                .poll();
+          }
+        });
     vertx.setPeriodic(EVERY_MILLIS, _ -> leaderCache.evictExpired());
   }
 
@@ -46,9 +73,10 @@ final class DataNodes {
    * suspect node is chosen only if all are suspect.
    */
   @Nullable DataNode chooseLeastBusy(TrafficClass trafficClass, Collection<DataNode> tried) {
-    int turn = ThreadLocalRandom.current().nextInt(all.size());
-    return IntStream.range(0, all.size())
-        .mapToObj(place -> all.get((place + turn) % all.size()))
+    List<DataNode> nodes = all;
+    int turn = ThreadLocalRandom.current().nextInt(Math.max(1, nodes.size()));
+    return IntStream.range(0, nodes.size())
+        .mapToObj(place -> nodes.get((place + turn) % nodes.size()))
         .filter(node -> node.isReady() && !tried.contains(node))
         .min(
             Comparator.comparing(DataNode::isSuspect)

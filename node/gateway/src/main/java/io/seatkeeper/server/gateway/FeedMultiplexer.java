@@ -1,9 +1,11 @@
 package io.seatkeeper.server.gateway;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -55,5 +57,18 @@ final class FeedMultiplexer {
     if (feed != null) {
       feed.deferJoin(early);
     }
+  }
+
+  /** Ends feeds, each on its own event loop. */
+  static void endAll(Map<HttpServerRequest, Context> openFeeds) {
+    openFeeds.forEach(
+        (request, loop) ->
+            loop.runOnContext(
+                _ -> {
+                  HttpServerResponse feed = request.response();
+                  if (!feed.ended() && !feed.closed()) {
+                    var _ = feed.end();
+                  }
+                }));
   }
 }

@@ -1,8 +1,13 @@
 package io.seatkeeper.server.gateway;
 
+import io.seatkeeper.server.exchange.ClientConnection;
 import io.seatkeeper.server.exchange.ResponseWriter;
+import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +48,23 @@ final class ForwardedHeaders {
         to.add(header.getKey(), header.getValue());
       }
     }
+  }
+
+  /** Passes on the host, address and protocol of the client's own connection. */
+  static void identifyClient(
+      HttpServerRequest request, TrustedProxies proxies, HttpClientRequest forwarded) {
+    HostAndPort host = request.authority();
+    if (host != null) {
+      forwarded.authority(host);
+    }
+    ClientConnection client = proxies.clientConnection(request);
+    if (client != null) {
+      forwarded.headers().set("x-forwarded-for", client.address().getHostAddress());
+      if (client.port() > 0) {
+        forwarded.headers().set(TrustedProxies.CLIENT_PORT, Integer.toString(client.port()));
+      }
+    }
+    forwarded.headers().set("x-forwarded-proto", SessionCookie.isHttps(request) ? "https" : "http");
   }
 
   private static boolean isListedInConnection(String connection, String name) {

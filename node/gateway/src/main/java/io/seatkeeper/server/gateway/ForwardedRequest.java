@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ForwardedRequest {
   private static final int MAX_ATTEMPTS = 3;
-  private static final long CHECK_MILLIS = 250;
+  static final long CHECK_MILLIS = 250;
   private static final int OK = 200;
   private static final int UNAVAILABLE = 503;
   private static final int TOO_MANY = 429;
@@ -39,7 +39,7 @@ final class ForwardedRequest {
   private static final Set<HttpMethod> IDEMPOTENT = Set.of(HttpMethod.PUT, HttpMethod.DELETE);
   private static final String IDEMPOTENCY_KEY = "idempotency-key";
 
-  private final GatewayRequestHandler requestHandler;
+  private final Upstream target;
   private final FeedMultiplexer feedMultiplexer;
   private final HttpServerRequest request;
   private final TrafficClass trafficClass;
@@ -64,12 +64,12 @@ final class ForwardedRequest {
   }
 
   ForwardedRequest(
-      GatewayRequestHandler requestHandler,
+      Upstream target,
       FeedMultiplexer feedMultiplexer,
       HttpServerRequest request,
       @Nullable Buffer body,
       CompletionListener listener) {
-    this.requestHandler = requestHandler;
+    this.target = target;
     this.feedMultiplexer = feedMultiplexer;
     this.request = request;
     this.trafficClass = TrafficClass.of(request);
@@ -102,7 +102,7 @@ final class ForwardedRequest {
       RequestAborter.abortIncomplete(request);
     } else {
       listener.onResponse(problem.status());
-      requestHandler.reject(request, problem);
+      target.reject(request, problem);
     }
     end();
     if (pending != null) {
@@ -146,8 +146,8 @@ final class ForwardedRequest {
     DataNode leader =
         changedEvent == null || !tried.isEmpty()
             ? null
-            : requestHandler.nodes().leaders().preferredLeader(changedEvent, request.path());
-    return leader != null ? leader : requestHandler.nodes().chooseLeastBusy(trafficClass, tried);
+            : target.nodes().leaders().preferredLeader(changedEvent, request.path());
+    return leader != null ? leader : target.nodes().chooseLeastBusy(trafficClass, tried);
   }
 
   private void updateLeaderCache(DataNode by, HttpClientResponse upstream) {
@@ -155,9 +155,9 @@ final class ForwardedRequest {
       return;
     }
     if (upstream.statusCode() == UNAVAILABLE) {
-      requestHandler.nodes().leaders().recordRejection(changedEvent, by);
+      target.nodes().leaders().recordRejection(changedEvent, by);
     } else if (upstream.headers().contains(ResponseWriter.LEADER)) {
-      requestHandler.nodes().leaders().recordLeader(changedEvent, by);
+      target.nodes().leaders().recordLeader(changedEvent, by);
     }
   }
 
@@ -172,14 +172,14 @@ final class ForwardedRequest {
       return;
     }
     if (!tried.isEmpty()) {
-      requestHandler.countRetry();
+      target.countRetry();
     }
     tried.add(next);
     node = next;
     next.onRequestStarted(trafficClass);
-    requestHandler
+    target
         .client(trafficClass)
-        .request(next.requestOptions(request.method(), request.uri(), requestHandler.tls()))
+        .request(next.requestOptions(request.method(), request.uri(), target.tls()))
         .onSuccess(pending -> runStep(() -> send(next, pending)))
         .onFailure(
             _ ->
@@ -194,7 +194,7 @@ final class ForwardedRequest {
 
   private boolean hasTimedOut(long sinceNanos) {
     return EventLoopMailbox.nanos() - sinceNanos
-        >= TimeUnit.MILLISECONDS.toNanos(requestHandler.timeoutMillis());
+        >= TimeUnit.MILLISECONDS.toNanos(target.timeoutMillis());
   }
 
   /** A crashed machine closes no connections, so its requests would wait for their timeout. */
@@ -202,7 +202,7 @@ final class ForwardedRequest {
     return from.isDown()
         && isRepeatable()
         && tried.size() < MAX_ATTEMPTS
-        && requestHandler.nodes().chooseLeastBusy(trafficClass, tried) != null;
+        && target.nodes().chooseLeastBusy(trafficClass, tried) != null;
   }
 
   private boolean isRepeatable() {
@@ -220,13 +220,13 @@ final class ForwardedRequest {
       var _ = pending.reset();
       return;
     }
-    requestHandler.setForwardedHeaders(request, pending);
+    target.setForwardedHeaders(request, pending);
     long sentNanos = EventLoopMailbox.nanos();
     long timer =
-        requestHandler
+        target
             .vertx()
             .setPeriodic(
-                Math.min(CHECK_MILLIS, requestHandler.timeoutMillis()),
+                Math.min(CHECK_MILLIS, target.timeoutMillis()),
                 _ -> {
                   timedOut = hasTimedOut(sentNanos);
                   if (timedOut || canFailOver(to)) {
@@ -236,13 +236,13 @@ final class ForwardedRequest {
     (body == null ? pending.send() : pending.send(body))
         .onSuccess(
             upstream -> {
-              requestHandler.vertx().cancelTimer(timer);
+              target.vertx().cancelTimer(timer);
               updateLeaderCache(to, upstream);
               runStep(() -> onResponse(upstream));
             })
         .onFailure(
             _ -> {
-              requestHandler.vertx().cancelTimer(timer);
+              target.vertx().cancelTimer(timer);
               runStep(() -> onNodeLost(to));
             });
   }
@@ -270,11 +270,9 @@ final class ForwardedRequest {
                 "The data node was lost before it responded, so the request may or may not have"
                     + " been executed. Retry with the same idempotency key: it will be executed"
                     + " only once.")
-            : Problem.of(
-                ProblemCode.UNAVAILABLE,
-                "This gateway cannot reach any data node. Nothing was executed: retry shortly.");
+            : target.unavailable();
     listener.onResponse(problem.status());
-    requestHandler.reject(request, problem);
+    target.reject(request, problem);
     end();
   }
 
@@ -282,7 +280,7 @@ final class ForwardedRequest {
     DataNode by = node;
     if (by != null
         && upstream.statusCode() == UNAVAILABLE
-        && requestHandler.nodes().chooseLeastBusy(trafficClass, tried) != null
+        && target.nodes().chooseLeastBusy(trafficClass, tried) != null
         && hasSmallBody(upstream)) {
       upstream
           .body()
@@ -316,7 +314,7 @@ final class ForwardedRequest {
    * Whether the node is stopping or behind the client's causal token, so nothing was executed.
    * Overload does not count: retries would not cure it.
    */
-  private static boolean shouldRetryElsewhere(Buffer problem) {
+  static boolean shouldRetryElsewhere(Buffer problem) {
     String text = problem.toString(UTF_8);
     return text.contains("\"" + ProblemCode.UNAVAILABLE + "\"")
         || text.contains("\"" + ProblemCode.NOT_CAUGHT_UP + "\"");

@@ -6,7 +6,7 @@ import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.TrustedProxies;
-import io.seatkeeper.server.http.HttpsSettings;
+import io.seatkeeper.server.listener.HttpsSource;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +37,7 @@ public record GatewayConfig(
     Rate admission,
     TrustedProxies proxies,
     AllowedOrigins origins,
-    @Nullable HttpsSettings https) {
+    @Nullable HttpsSource https) {
   /** The default response timeout; longer than the timeout of the data node's log. */
   public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 

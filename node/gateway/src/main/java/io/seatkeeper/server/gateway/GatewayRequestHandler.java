@@ -9,12 +9,10 @@ import io.seatkeeper.server.exchange.AdmissionQueue;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.BodyBuffer;
 import io.seatkeeper.server.exchange.BodyHeaders;
-import io.seatkeeper.server.exchange.ClientConnection;
 import io.seatkeeper.server.exchange.EventLoopMailbox;
 import io.seatkeeper.server.exchange.FixedRateAdmission;
 import io.seatkeeper.server.exchange.RequestListener;
 import io.seatkeeper.server.exchange.ResponseWriter;
-import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -31,8 +29,6 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.net.HostAndPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Handles a gateway's requests: serves its own health checks and metrics, rejects requests over its
  * limits, and forwards everything else.
  */
-final class GatewayRequestHandler implements RequestListener {
+final class GatewayRequestHandler implements RequestListener, Upstream {
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String FIGURES = "/figures";
   private static final int KEY_UNKNOWN = 401;
@@ -154,15 +150,7 @@ final class GatewayRequestHandler implements RequestListener {
   /** Rejects new requests and ends live feeds, whose watchers reconnect elsewhere. */
   void drain() {
     draining = true;
-    openFeeds.forEach(
-        (request, loop) ->
-            loop.runOnContext(
-                _ -> {
-                  HttpServerResponse feed = request.response();
-                  if (!feed.ended() && !feed.closed()) {
-                    var _ = feed.end();
-                  }
-                }));
+    FeedMultiplexer.endAll(openFeeds);
   }
 
   private void handleRequest(LoopState loopState, HttpServerRequest request) {
@@ -358,12 +346,14 @@ final class GatewayRequestHandler implements RequestListener {
   }
 
   /** Each traffic class has its own connection pool. */
-  HttpClient client(TrafficClass trafficClass) {
+  @Override
+  public HttpClient client(TrafficClass trafficClass) {
     return Objects.requireNonNull(clients.get(trafficClass));
   }
 
   /** Copies the client's headers, and adds its address and the gateway's own headers. */
-  void setForwardedHeaders(HttpServerRequest request, HttpClientRequest forwarded) {
+  @Override
+  public void setForwardedHeaders(HttpServerRequest request, HttpClientRequest forwarded) {
     ForwardedHeaders.copy(request.headers(), forwarded.headers());
     if (BodyCollector.shouldCompress(request)) {
       forwarded.putHeader(HttpHeaders.CONTENT_ENCODING, BodyBuffer.GZIP);
@@ -376,21 +366,7 @@ final class GatewayRequestHandler implements RequestListener {
       long watching = openFeeds.keySet().stream().filter(each -> feed.equals(each.path())).count();
       forwarded.putHeader(LiveFeed.WATCHING, Long.toString(watching));
     }
-    HostAndPort host = request.authority();
-    if (host != null) {
-      forwarded.authority(host);
-    }
-    ClientConnection client = config.proxies().clientConnection(request);
-    if (client != null) {
-      forwarded.headers().set("x-forwarded-for", client.address().getHostAddress());
-      if (client.port() > 0) {
-        forwarded.headers().set(TrustedProxies.CLIENT_PORT, Integer.toString(client.port()));
-      }
-    }
-    String protocol = request.getHeader("x-forwarded-proto");
-    forwarded
-        .headers()
-        .set("x-forwarded-proto", "https".equalsIgnoreCase(protocol) ? "https" : "http");
+    ForwardedHeaders.identifyClient(request, config.proxies(), forwarded);
   }
 
   /** Rejects a request without forwarding it, and records it in metrics as data nodes do. */
@@ -400,27 +376,40 @@ final class GatewayRequestHandler implements RequestListener {
     reject(request, problem);
   }
 
-  void reject(HttpServerRequest request, Problem problem) {
+  @Override
+  public void reject(HttpServerRequest request, Problem problem) {
     writer.reject(request, problem);
   }
 
-  void countRetry() {
+  @Override
+  public void countRetry() {
     retries.increment();
   }
 
-  DataNodes nodes() {
+  @Override
+  public DataNodes nodes() {
     return nodes;
   }
 
-  boolean tls() {
+  @Override
+  public boolean tls() {
     return config.tls() != null;
   }
 
-  long timeoutMillis() {
+  @Override
+  public long timeoutMillis() {
     return config.timeoutMillis();
   }
 
-  Vertx vertx() {
+  @Override
+  public Vertx vertx() {
     return vertx;
+  }
+
+  @Override
+  public Problem unavailable() {
+    return Problem.of(
+        ProblemCode.UNAVAILABLE,
+        "This gateway cannot reach any data node. Nothing was executed: retry shortly.");
   }
 }

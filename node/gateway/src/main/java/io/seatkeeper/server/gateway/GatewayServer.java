@@ -3,24 +3,18 @@ package io.seatkeeper.server.gateway;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
-import io.seatkeeper.server.http.HttpsSettings;
 import io.seatkeeper.server.listener.ConnectionLimits;
 import io.seatkeeper.server.listener.HttpsPort;
 import io.seatkeeper.server.listener.Listeners;
-import io.seatkeeper.server.listener.MutualTls;
 import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
-import io.vertx.core.http.HttpClientOptions;
-import io.vertx.core.http.PoolOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,18 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class GatewayServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(GatewayServer.class);
-  private static final int CONNECT_MILLIS = 1_000;
-
-  /** Less than a data node keeps an idle connection. */
-  private static final int KEEP_ALIVE_SECONDS = 30;
-
-  /** A data node writes to a live feed every ten seconds. */
-  private static final int READ_IDLE_SECONDS = 60;
-
-  private static final int MAX_CONNECTIONS = 1024;
-
-  /** Each connection adds four visitors per second to a queue. */
-  private static final int MAX_JOINING = 4096;
 
   private final GatewayConfig config;
   private final @Nullable PeerCertificates certificates;
@@ -62,17 +44,13 @@ public final class GatewayServer implements AutoCloseable {
     this.certificates = certificates;
     this.httpsCertificates = httpsCertificates;
     Vertx vertx = Listeners.newVertx();
-    int answerSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(config.timeoutMillis()) + 1;
-    int requestSeconds = Math.max(READ_IDLE_SECONDS, 2 * answerSeconds);
-    Map<TrafficClass, HttpClient> clients = new EnumMap<>(TrafficClass.class);
-    clients.put(TrafficClass.REQUESTS, createHttpClient(vertx, MAX_CONNECTIONS, requestSeconds));
-    clients.put(TrafficClass.BEGINNINGS, createHttpClient(vertx, MAX_CONNECTIONS, requestSeconds));
-    clients.put(TrafficClass.JOINS, createHttpClient(vertx, MAX_JOINING, requestSeconds));
-    clients.put(TrafficClass.FEEDS, createHttpClient(vertx, config.watchers(), READ_IDLE_SECONDS));
+    UpstreamClients factory = new UpstreamClients(vertx, certificates);
+    Map<TrafficClass, HttpClient> clients =
+        factory.createPools(config.timeoutMillis(), config.watchers());
     DataNodes nodes = new DataNodes(config.nodes(), time);
     this.requestHandler =
         new GatewayRequestHandler(config, vertx, nodes, clients, metricRegistry, time);
-    nodes.startPolling(vertx, createHttpClient(vertx, 2, READ_IDLE_SECONDS), config.tls() != null);
+    nodes.startPolling(vertx, factory.createForHealthChecks(), config.tls() != null);
     if (certificates != null) {
       metricRegistry.gauge(
           "certificate.expiry.timestamp.seconds",
@@ -81,7 +59,7 @@ public final class GatewayServer implements AutoCloseable {
     }
     List<TlsPort> others = new ArrayList<>();
     if (httpsCertificates != null && config.https() != null) {
-      HttpsSettings.registerExpiryMetric(httpsCertificates, metricRegistry);
+      config.https().registerExpiryMetric(httpsCertificates, metricRegistry);
       others.add(new HttpsPort(config.host(), config.https().port(), httpsCertificates));
     }
     this.listeners =
@@ -126,22 +104,6 @@ public final class GatewayServer implements AutoCloseable {
     if (files != null) {
       files.close();
     }
-  }
-
-  private HttpClient createHttpClient(Vertx vertx, int connections, int silentSeconds) {
-    HttpClientOptions options =
-        new HttpClientOptions()
-            .setConnectTimeout(CONNECT_MILLIS)
-            .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
-            .setReadIdleTimeout(silentSeconds)
-            .setMaxHeaderSize(Listeners.MAX_HEADER_BYTES)
-            .setTcpNoDelay(true);
-    if (certificates != null) {
-      MutualTls.configure(options.setVerifyHost(true), certificates);
-    }
-    return vertx.createHttpClient(
-        options,
-        new PoolOptions().setHttp1MaxSize(connections).setMaxWaitQueueSize(MAX_CONNECTIONS));
   }
 
   public String statusLine() {

@@ -8,8 +8,9 @@ import io.seatkeeper.core.command.TokenLease;
  * @param text what callers send
  * @param lease what the shard is told
  * @param holdMillis how long it was made for
+ * @param origin the issuing cell and a wall-clock deadline; empty without cells
  */
-public record HoldToken(String text, TokenLease lease, long holdMillis) {
+public record HoldToken(String text, TokenLease lease, long holdMillis, String origin) {
   /** Keeps the token and its buyer out of logs. */
   @Override
   public String toString() {

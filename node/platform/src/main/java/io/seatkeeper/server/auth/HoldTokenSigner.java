@@ -20,9 +20,8 @@ import javax.crypto.spec.SecretKeySpec;
  * node has to store unused ones.
  *
  * <p>Format, in base64url: the signed bytes, then the signature. The signed bytes are version 1,
- * token (8 bytes), deadline in log time (8), duration in milliseconds (4), then workspace,
- * placement group (empty: any) and buyer (empty: the token itself), each prefixed with a one-byte
- * length.
+ * token (8 bytes), deadline in log time (8), duration in milliseconds (4), then workspace, origin
+ * (empty without cells) and buyer (empty: the token itself), each prefixed with a one-byte length.
  */
 public final class HoldTokenSigner {
   public static final int MAX_CHARACTERS = 400;
@@ -34,14 +33,16 @@ public final class HoldTokenSigner {
   private static final byte VERSION = 1;
 
   private final String workspace;
+  private final String origin;
   private final SecretKeySpec key;
   private final boolean usable;
 
   public HoldTokenSigner(String workspace, byte[] tokenSecret) {
-    this(workspace, Hmac.key(tokenSecret), true);
+    this(workspace, Hmac.key(tokenSecret), true, "");
   }
 
-  private HoldTokenSigner(String workspace, SecretKeySpec key, boolean usable) {
+  private HoldTokenSigner(String workspace, SecretKeySpec key, boolean usable, String origin) {
+    this.origin = origin;
     this.workspace = workspace;
     this.key = key;
     this.usable = usable;
@@ -49,7 +50,12 @@ public final class HoldTokenSigner {
 
   /** Returns the signer for the queue page's key, which issues tokens but accepts none. */
   HoldTokenSigner forQueuePage() {
-    return new HoldTokenSigner(workspace, key, false);
+    return new HoldTokenSigner(workspace, key, false, origin);
+  }
+
+  /** Returns a signer that puts an {@linkplain HoldToken#origin origin} into its tokens. */
+  public HoldTokenSigner withOrigin(String stamp) {
+    return stamp.equals(origin) ? this : new HoldTokenSigner(workspace, key, usable, stamp);
   }
 
   /** Rejects the queue page's key. */
@@ -86,16 +92,17 @@ public final class HoldTokenSigner {
     long deadline = logMillis + holdMillis;
     byte[] name = workspace.getBytes(UTF_8);
     byte[] buyerName = buyer.getBytes(UTF_8);
-    ByteBuffer content = ByteBuffer.allocate(1 + 8 + 8 + 4 + 3 + name.length + buyerName.length);
+    ByteBuffer content =
+        ByteBuffer.allocate(1 + 8 + 8 + 4 + 3 + name.length + origin.length() + buyerName.length);
     content.put(VERSION).putLong(token).putLong(deadline).putInt((int) holdMillis);
     content.put((byte) name.length).put(name);
-    content.put((byte) 0);
+    content.put((byte) origin.length()).put(origin.getBytes(UTF_8));
     content.put((byte) buyerName.length).put(buyerName);
     byte[] signed = Arrays.copyOf(content.array(), content.capacity() + SIGNATURE_BYTES);
     System.arraycopy(
         Hmac.sign(key, content.array()), 0, signed, content.capacity(), SIGNATURE_BYTES);
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
-    return new HoldToken(text, lease(token, deadline, buyer), holdMillis);
+    return new HoldToken(text, lease(token, deadline, buyer), holdMillis, origin);
   }
 
   /**
@@ -118,7 +125,7 @@ public final class HoldTokenSigner {
       long deadline = fields.getLong();
       int holdMillis = fields.getInt();
       String owner = readString(fields);
-      readString(fields);
+      String origin = readString(fields);
       String buyer = readString(fields);
       if (!owner.equals(workspace)) {
         throw Problem.of(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace).toException();
@@ -127,7 +134,7 @@ public final class HoldTokenSigner {
       if (fields.hasRemaining() || !MessageDigest.isEqual(signature, Hmac.sign(key, content))) {
         throw invalidToken();
       }
-      return new HoldToken(text, lease(token, deadline, buyer), holdMillis);
+      return new HoldToken(text, lease(token, deadline, buyer), holdMillis, origin);
     } catch (BufferUnderflowException e) {
       throw invalidToken();
     }

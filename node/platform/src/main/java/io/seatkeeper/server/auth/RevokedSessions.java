@@ -10,6 +10,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,7 @@ public record RevokedSessions(List<Ended> sessions, long allBeforeMillis) {
           RevokedSessions.class,
           NONE,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.SKIP_KEYS,
           OnRestore.KEEP_LATEST,
           Archiving.NEVER,

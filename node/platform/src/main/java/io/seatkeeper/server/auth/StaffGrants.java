@@ -11,6 +11,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.HexFormat;
 import java.util.List;
@@ -31,6 +32,7 @@ public record StaffGrants(List<Grant> grants) {
           StaffGrants.class,
           NONE,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.COPY,
           OnRestore.CUSTOM,
           Archiving.NEVER,

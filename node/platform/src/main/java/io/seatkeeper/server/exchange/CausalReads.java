@@ -49,6 +49,11 @@ public final class CausalReads {
       return;
     }
     CausalToken token = parseToken(text);
+    if (shards.cells().isOtherIncarnation(token.incarnation())) {
+      // That cell waits for it, if the request needs its data.
+      route.endpoint().handle(exchange);
+      return;
+    }
     Shard shard = shards.named(token.group());
     if (shard == null && mayBeOfAddedShard(token)) {
       throw notCaughtUp().toException();

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -217,9 +218,17 @@ public final class Exchange {
     progress.markQueueJoin();
   }
 
-  /** Diverts the endpoint's response to a step that responds instead. Rejections bypass it. */
+  /**
+   * Diverts the endpoint's response to a step that responds instead; the latest step runs first.
+   * Rejections bypass it.
+   */
   public void interceptResponse(Consumer<ApiResponse> step) {
-    interceptor = step;
+    Consumer<ApiResponse> outer = interceptor;
+    interceptor =
+        response -> {
+          interceptor = outer;
+          step.accept(response);
+        };
   }
 
   /** Sends a response. Only the first one counts. */
@@ -270,6 +279,14 @@ public final class Exchange {
     }
     pipeline.onStreamStarted(this);
     return request.response();
+  }
+
+  /** Leaves the response to a proxy, which reports its status to the returned callback. */
+  public IntConsumer handOverToProxy() {
+    if (!claimResponse()) {
+      throw new IllegalStateException("response already sent");
+    }
+    return pipeline.onProxied(this);
   }
 
   private boolean claimResponse() {

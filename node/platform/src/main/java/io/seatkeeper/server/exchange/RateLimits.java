@@ -1,5 +1,7 @@
 package io.seatkeeper.server.exchange;
 
+import java.util.function.IntPredicate;
+
 /**
  * The API's rate limits, and how callers are identified for them. Secret keys are exempt.
  *
@@ -65,6 +67,11 @@ public record RateLimits(
 
   /** Returns a copy that trusts connections to the gateway port; 0 for none. */
   public RateLimits withGatewaysAt(int port) {
+    return withGatewaysAt(each -> each == port);
+  }
+
+  /** Returns a copy that trusts connections to the ports for gateways and other cells. */
+  public RateLimits withGatewaysAt(IntPredicate ports) {
     return new RateLimits(
         liveBuyer,
         liveAddress,
@@ -72,7 +79,7 @@ public record RateLimits(
         testAddress,
         publicKey,
         admission,
-        proxies.andGatewaysAt(port),
+        proxies.andGatewaysAt(ports),
         signedBuyers);
   }
 }

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.exchange;
 
 import io.seatkeeper.server.json.JsonBody;
+import io.seatkeeper.server.network.ChunkInputStream;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -29,6 +31,11 @@ public final class ReceivedBody {
 
   public boolean isEmpty() {
     return chunks.isEmpty();
+  }
+
+  /** The body as stored, for a proxy: in gzip if the route accepts uploads. */
+  public Buffer toBuffer() {
+    return Buffer.buffer(BodyBuffer.concatenate(chunks));
   }
 
   /** Opens the uncompressed content from its start. */

@@ -9,6 +9,7 @@ import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.budget.BodyBudget;
 import io.seatkeeper.server.budget.ConcurrencyBudget;
+import io.seatkeeper.server.cell.HoldTokenOrigin;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
@@ -45,6 +47,7 @@ public final class RequestPipeline implements RequestListener {
       HttpHeaders.createOptimized("seatkeeper-token");
 
   private final TimeSource time;
+  private final HoldTokenOrigin tokenOrigin;
   private final RouteTable table;
   private final ApiKeyCache keys;
   private final ShardRouter shards;
@@ -88,6 +91,7 @@ public final class RequestPipeline implements RequestListener {
     this.table = table;
     this.keys = keys;
     this.shards = shards;
+    this.tokenOrigin = new HoldTokenOrigin(shards, time);
     this.causalReads = new CausalReads(shards, Duration.ofMillis(bounds.causalMillis()));
     this.metricRegistry = metricRegistry;
     this.bounds = bounds;
@@ -265,7 +269,7 @@ public final class RequestPipeline implements RequestListener {
   /** Verifies a hold token, and counts the request against its buyer. */
   HoldToken verifyHoldToken(Exchange exchange, String text) {
     Credential credential = exchange.credential();
-    HoldToken token = credential.tokens().verify(text);
+    HoldToken token = tokenOrigin.toLocal(credential.tokens().verify(text));
     rateLimiter.enforce(exchange, token, credential);
     admissionController.recordTokenAge(exchange, token, shards);
     return token;
@@ -380,9 +384,23 @@ public final class RequestPipeline implements RequestListener {
     writer.setCommonHeaders(exchange);
   }
 
+  /** A slow link to another cell must not take capacity from this cell's buyers. */
+  IntConsumer onProxied(Exchange exchange) {
+    releaseCapacity(exchange);
+    return status -> recordCompletion(exchange, status, "");
+  }
+
   private void completeRequest(Exchange exchange, int status, String code) {
+    releaseCapacity(exchange);
+    recordCompletion(exchange, status, code);
+  }
+
+  private void releaseCapacity(Exchange exchange) {
     (exchange.progress().isQueueJoin() ? joining : inProgress).release(1);
     admissionController.release(exchange);
+  }
+
+  private void recordCompletion(Exchange exchange, int status, String code) {
     recordResponse(exchange, status, code);
     RequestTrace trace = exchange.progress().traceOrNull();
     if (trace != null) {

@@ -30,6 +30,7 @@ public final class RouteBuilder {
   private final List<RouteParameter> parameters = new ArrayList<>();
   private final SortedMap<Integer, Content> responses = new TreeMap<>();
   private final Set<RouteTrait> traits = EnumSet.noneOf(RouteTrait.class);
+  private CellRouting cells;
   private Set<KeyRole> roles = Set.of();
   private RequestBody body = RequestBody.NONE;
   private Route.Step step = Route.Step.NONE;
@@ -42,7 +43,14 @@ public final class RouteBuilder {
     this.method = method;
     this.template = template;
     this.scope = scope;
+    this.cells = CellRouting.of(scope);
     this.access = access;
+  }
+
+  /** Replaces the {@linkplain CellRouting#of default} of its scope. */
+  public RouteBuilder routedTo(CellRouting routing) {
+    cells = routing;
+    return this;
   }
 
   public RouteBuilder allowing(KeyRole... allowed) {
@@ -145,6 +153,7 @@ public final class RouteBuilder {
         method,
         template,
         scope,
+        cells,
         access,
         roles,
         List.copyOf(parameters),

@@ -47,7 +47,7 @@ public final class SessionCookie {
   }
 
   /** Whether the client's own connection uses TLS, according to any proxies in between. */
-  static boolean isHttps(HttpServerRequest request) {
+  public static boolean isHttps(HttpServerRequest request) {
     // A gateway's own connection is encrypted whatever the browser's is: what it says counts.
     String forwarded = request.getHeader(FORWARDED_PROTOCOL);
     return forwarded == null ? request.isSSL() : "https".equalsIgnoreCase(forwarded);

@@ -7,6 +7,7 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TrustedProxies {
   /** Trusts no proxy: the client is the connection's peer. */
-  public static final TrustedProxies NONE = new TrustedProxies(List.of(), 0);
+  public static final TrustedProxies NONE = new TrustedProxies(List.of(), _ -> false);
 
   public static final int MOST = 100;
 
@@ -32,11 +33,11 @@ public final class TrustedProxies {
   private static final List<String> PROXY_HEADERS = List.of("via", "forwarded", FORWARDED_FOR);
 
   private final List<CidrRange> networks;
-  private final int gatewayPort;
+  private final IntPredicate gatewayPorts;
 
-  private TrustedProxies(List<CidrRange> networks, int gatewayPort) {
+  private TrustedProxies(List<CidrRange> networks, IntPredicate gatewayPorts) {
     this.networks = List.copyOf(networks);
-    this.gatewayPort = gatewayPort;
+    this.gatewayPorts = gatewayPorts;
   }
 
   /** The kinds of peer that open connections. */
@@ -63,12 +64,16 @@ public final class TrustedProxies {
     for (String text : texts) {
       networks.add(CidrRange.of(text));
     }
-    return new TrustedProxies(networks, 0);
+    return new TrustedProxies(networks, _ -> false);
   }
 
   /** Returns a copy that also trusts connections to a port that only gateways can use. */
   public TrustedProxies andGatewaysAt(int port) {
-    return new TrustedProxies(networks, port);
+    return andGatewaysAt(each -> each == port);
+  }
+
+  TrustedProxies andGatewaysAt(IntPredicate ports) {
+    return new TrustedProxies(networks, ports);
   }
 
   public Peer peer(HttpConnection connection) {
@@ -128,7 +133,7 @@ public final class TrustedProxies {
   }
 
   private boolean isGatewayPort(@Nullable SocketAddress own) {
-    return gatewayPort > 0 && own != null && own.port() == gatewayPort;
+    return own != null && gatewayPorts.test(own.port());
   }
 
   /** A gateway says one address: the caller's, as it knows it. */

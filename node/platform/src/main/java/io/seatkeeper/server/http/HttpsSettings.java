@@ -2,6 +2,7 @@ package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
+import io.seatkeeper.server.listener.HttpsSource;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,22 +14,19 @@ import java.nio.file.Path;
  * @param certificate a PEM file: the node's certificate, then those between it and a CA
  * @param key its private key, PKCS#8, not encrypted
  */
-public record HttpsSettings(int port, Path certificate, Path key) {
+public record HttpsSettings(int port, Path certificate, Path key) implements HttpsSource {
   /** The default port. */
   public static final int PORT = 8443;
 
   static final String EXPIRY = "https.certificate.expiry.timestamp.seconds";
   static final String EXPIRY_HELP = "Expiry of the HTTPS certificate";
 
-  public static void registerExpiryMetric(PeerCertificates shown, MetricRegistry metricRegistry) {
+  @Override
+  public void registerExpiryMetric(PeerCertificates shown, MetricRegistry metricRegistry) {
     metricRegistry.gauge(EXPIRY, EXPIRY_HELP, () -> shown.firstExpiry().toEpochMilli() / 1000.0);
   }
 
-  /**
-   * Loads the files and watches them for changes.
-   *
-   * @throws IOException if they are invalid
-   */
+  @Override
   public PeerCertificates loadCertificates() throws IOException {
     try {
       return PeerCertificates.ofServer(certificate, key);

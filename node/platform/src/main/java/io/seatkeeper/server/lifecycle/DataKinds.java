@@ -54,4 +54,8 @@ public record DataKinds(List<DocumentKind<?>> documents, List<PersonalDataKind<?
         .filter(kind -> kind.matches(record))
         .allMatch(kind -> kind.onGoLive() == OnGoLive.COPY);
   }
+
+  public boolean isGlobal(String documentName) {
+    return kindOf(documentName).filter(kind -> kind.location() == Location.GLOBAL).isPresent();
+  }
 }

@@ -14,6 +14,7 @@ public record DocumentKind<T>(
     Class<T> type,
     T absent,
     DocumentOwner owner,
+    Location location,
     OnGoLive onGoLive,
     OnRestore onRestore,
     Archiving archiving,
@@ -54,6 +55,11 @@ public record DocumentKind<T>(
             || owner instanceof DocumentOwner.EventNumber)) {
       throw new IllegalArgumentException(prefix + " has no event to be archived with");
     }
+    if (location == Location.GLOBAL
+        && (owner instanceof DocumentOwner.EventKey
+            || owner instanceof DocumentOwner.EventNumber)) {
+      throw new IllegalArgumentException(prefix + " must stay in its event's cell");
+    }
     if (onGoLive == OnGoLive.COPY && owner instanceof DocumentOwner.EventNumber) {
       throw new IllegalArgumentException(prefix + " cannot be copied: going live renumbers events");
     }
@@ -65,7 +71,7 @@ public record DocumentKind<T>(
   /** The same kind, for those of its documents that have another type. */
   public <U> DocumentKind<U> withType(Class<U> otherType, U otherAbsent) {
     return new DocumentKind<>(
-        prefix, otherType, otherAbsent, owner, onGoLive, onRestore, archiving, quota);
+        prefix, otherType, otherAbsent, owner, location, onGoLive, onRestore, archiving, quota);
   }
 
   public String stripPrefix(String documentName) {

@@ -11,7 +11,7 @@ import io.seatkeeper.server.json.Json;
  * @param name stored and exported, so it never changes
  */
 public record PersonalDataKind<T extends Record>(
-    String name, Class<T> type, BelongsTo owner, OnGoLive onGoLive) {
+    String name, Class<T> type, BelongsTo owner, Location location, OnGoLive onGoLive) {
 
   /** The entity that a record belongs to. */
   public enum BelongsTo {
@@ -22,7 +22,7 @@ public record PersonalDataKind<T extends Record>(
 
   /** The same kind, for those of its records that have another type. */
   public <U extends Record> PersonalDataKind<U> withType(Class<U> otherType) {
-    return new PersonalDataKind<>(name, otherType, owner, onGoLive);
+    return new PersonalDataKind<>(name, otherType, owner, location, onGoLive);
   }
 
   public boolean matches(PersonalDataRecord record) {

@@ -19,6 +19,7 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.transport.Transport;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -170,6 +171,27 @@ public final class Listeners implements AutoCloseable {
     return () -> {
       var _ = server.close();
     };
+  }
+
+  /** Takes the same requests on a free loopback port, and returns it. */
+  public int openLoopback() throws IOException {
+    SocketAddress address =
+        SocketAddress.sharedRandomPort(2, InetAddress.getLoopbackAddress().getHostAddress());
+    List<HttpServer> its = new CopyOnWriteArrayList<>();
+    listen(
+        vertx,
+        address,
+        serverOptions(limits),
+        requestListener,
+        limits,
+        its,
+        Runtime.getRuntime().availableProcessors());
+    servers.addAll(its);
+    return its.getFirst().actualPort();
+  }
+
+  public Vertx vertx() {
+    return vertx;
   }
 
   public int port() {

@@ -124,6 +124,8 @@ public enum ProblemCode {
   MEMORY_LOW(503, "The node has too little memory for new events and imports."),
   QUARANTINED(503, "The cluster was restored and has not been promoted yet."),
   NOT_CAUGHT_UP(503, "The node has not caught up with what the caller has seen."),
+  CELL_UNAVAILABLE(503, "A cell that the request needs cannot be reached."),
+  NOT_ACROSS_CELLS(409, "The operation is not supported across cells."),
   OUTCOME_UNKNOWN(504, "The request may or may not have been executed."),
   REQUEST_TOO_LARGE(413, "The request is too large for the log."),
   INTERNAL_ERROR(500, "The node had an internal error.");

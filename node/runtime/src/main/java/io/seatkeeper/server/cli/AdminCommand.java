@@ -6,6 +6,8 @@ import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import java.nio.file.Path;
@@ -34,6 +36,7 @@ import picocli.CommandLine.Spec;
       DataDirectoryMovedCommand.class,
       DroppedLogEntriesCommand.class,
       AdminCommand.Members.class,
+      AdminCommand.Cells.class,
       AdminCommand.Shards.class,
       AdminCommand.Groups.class,
       AdminCommand.Move.class,
@@ -141,6 +144,11 @@ public final class AdminCommand implements Runnable {
           setup -> {
             NodeIdentity identity = setup.join();
             System.out.println("Joined cluster " + identity.cluster() + ".");
+            if (identity.isFounder()) {
+              System.out.println(
+                  "This is the first node of a new cell. Read the limits in docs/operators/cells.md"
+                      + " before you start it.");
+            }
             System.out.println("Start the node: seatkeeper serve --config FILE");
             return ExitCode.OK;
           });
@@ -206,6 +214,65 @@ public final class AdminCommand implements Runnable {
             setup.pendingShards(cluster.nodes().getFirst()).forEach(System.out::println);
             return ExitCode.OK;
           });
+    }
+  }
+
+  @Command(
+      name = "cells",
+      mixinStandardHelpOptions = true,
+      description = "Lists the cluster's cells, removes one, or attaches a restored one.")
+  static final class Cells extends Subcommand {
+    private static final String ROW = "%-16s %-7s %-8s %-20s %s%n";
+
+    @Option(
+        names = "--remove",
+        paramLabel = "CELL",
+        description = "Removes a cell that has never had events. Stop its nodes first.")
+    private @Nullable String removed;
+
+    @Option(names = "--force", description = "With --remove: gives up the cell's events for good.")
+    private boolean force;
+
+    @Option(
+        names = "--attach",
+        description = "Reconnects this cell to the others after a restore or a recovery.")
+    private boolean attach;
+
+    @Override
+    public Integer call() {
+      return runOnCluster(
+          setup -> {
+            if (attach) {
+              setup.attachCell();
+              System.out.println("The cell is attached.");
+            } else if (removed == null) {
+              print(setup.hellos().getFirst().cells());
+            } else {
+              setup.removeCell(removed, force);
+              System.out.println("Removed the cell " + removed + ".");
+            }
+            return ExitCode.OK;
+          });
+    }
+
+    private static void print(CellDirectory cells) {
+      if (cells.isEmpty()) {
+        System.out.println("The cluster is one cell. To add another, see docs/operators/cells.md.");
+        return;
+      }
+      System.out.printf(Locale.ROOT, ROW, "CELL", "NUMBER", "STATE", "REGIONS", "NODES");
+      for (Cell cell : cells.all()) {
+        String state =
+            cell.number() == Cell.PRIMARY ? "primary" : cell.active() ? "active" : "joining";
+        System.out.printf(
+            Locale.ROOT,
+            ROW,
+            cell.name(),
+            cell.number(),
+            state,
+            String.join(",", cell.regions()),
+            String.join(",", cell.addresses()));
+      }
     }
   }
 

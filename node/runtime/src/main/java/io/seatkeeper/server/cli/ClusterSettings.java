@@ -27,7 +27,8 @@ final class ClusterSettings {
     Locality locality =
         new Locality(
             node.textMatching("region", Locality.DEFAULT.region(), Locality.NAME),
-            node.textMatching("zone", zoneOfMachine(), "(" + Locality.NAME + ")?"));
+            node.textMatching("zone", zoneOfMachine(), "(" + Locality.NAME + ")?"),
+            node.textMatching("cell", "", "(" + NAME + ")?"));
     YamlSection cluster = root.section("cluster");
     if (!cluster.isPresent()) {
       return null;

@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.RequestPipeline;
+import io.seatkeeper.server.exchange.ResponseWriter;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteTable;
 import io.seatkeeper.server.exchange.TroubledRequests;
@@ -49,6 +50,7 @@ final class HttpStack implements AutoCloseable {
   private static final Duration MAIL_HANDOVER = Duration.ofSeconds(20);
 
   private final Api api;
+  private final CellPort cellPort;
   private final ExecutorService liveThreads = Executors.newVirtualThreadPerTaskExecutor();
   private final LiveFeed feed;
   private final PageHandler page;
@@ -66,11 +68,13 @@ final class HttpStack implements AutoCloseable {
       IntegrationFileSettings outside,
       DrainState drain,
       Supplier<@Nullable ContinuousBackup> backup,
-      Tracing tracing)
+      Tracing tracing,
+      CellPort cellPort)
       throws IOException {
+    this.cellPort = cellPort;
     TimeSource time = context.time();
     MetricRegistry metricRegistry = context.metrics();
-    RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
+    RateLimits limits = cellPort.limits();
     Duration handover = node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO;
     this.api = new Api(context, keys, drain, outside, handover);
     metricRegistry.setEventLookup(api::eventNumber);
@@ -114,6 +118,9 @@ final class HttpStack implements AutoCloseable {
             api.texts().pageTexts(),
             context.pageSale(),
             context.mail()::isEnabled);
+    CellRouter router =
+        new CellRouter(context.cells(), context.homes(), api.replicator(), cellPort);
+    routes.replaceAll(router::wrapRoute);
     this.pipeline =
         new RequestPipeline(
             new RouteTable(new OpenApiEndpoints(routes).allRoutes()),
@@ -126,7 +133,7 @@ final class HttpStack implements AutoCloseable {
             tracing,
             new TroubledRequests(config.telemetry().slowRequestMillis()),
             context.mail()::pagesUrl,
-            pageHandler(config, page),
+            pageHandler(config, router.wrapPages(page, new ResponseWriter(config.origins()))),
             time);
     this.ports = TlsPorts.open(config, metricRegistry);
     this.listeners =
@@ -144,9 +151,11 @@ final class HttpStack implements AutoCloseable {
             config.node().dataDirectory(),
             metricRegistry,
             context.scheduler());
+    cellPort.start(context.cells(), listeners);
   }
 
-  private static Handler<HttpServerRequest> pageHandler(ServerConfig config, PageHandler page) {
+  private static Handler<HttpServerRequest> pageHandler(
+      ServerConfig config, Handler<HttpServerRequest> page) {
     HttpsSettings https = config.https();
     return https == null ? page : new HttpsRedirect(https.port(), page);
   }
@@ -171,6 +180,7 @@ final class HttpStack implements AutoCloseable {
   public void close() {
     pipeline.drain();
     feed.close();
+    cellPort.close();
     https.close();
     listeners.close();
     liveThreads.shutdown();

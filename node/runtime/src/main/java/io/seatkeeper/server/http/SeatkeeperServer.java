@@ -16,7 +16,6 @@ import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
-import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.BackupMetrics;
@@ -105,7 +104,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             pageSalePolicy::maySell);
     keys.refresh();
     ActiveMailServer mail = new ActiveMailServer(config.mail());
-    RateLimits limits = config.limits().withGatewaysAt(config.gatewayPort());
+    CellPort cellPort = new CellPort(config);
     ApiContext context =
         ApiContext.create(
             node,
@@ -114,14 +113,15 @@ public final class SeatkeeperServer implements AutoCloseable {
             setups,
             payments,
             mail,
-            limits.proxies(),
+            cellPort.limits().proxies(),
             config.origins(),
             config.limits().signedBuyers(),
             scheduler);
     this.mover = new PlacementGroupMover(node.router(), steps, movesEveryMillis, time);
     ServerMetrics.register(mover, metricRegistry);
     this.dataDirectory = config.node().dataDirectory();
-    this.http = new HttpStack(config, node, context, keys, outside, drain, () -> backup, tracing);
+    this.http =
+        new HttpStack(config, node, context, keys, outside, drain, () -> backup, tracing, cellPort);
     writeOperatorKey(config.host(), operatorKey);
     if (delivered) {
       keysTold();

@@ -38,7 +38,7 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
       PeerCertificates shown = settings.loadCertificates();
       certificates.add(shown);
       ports.add(new HttpsPort(config.host(), settings.port(), shown));
-      HttpsSettings.registerExpiryMetric(shown, metricRegistry);
+      settings.registerExpiryMetric(shown, metricRegistry);
       return new TlsPorts(ports, certificates);
     } catch (IOException e) {
       certificates.forEach(PeerCertificates::close);
@@ -46,7 +46,7 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
     }
   }
 
-  private static @Nullable PeerCertificates loadGatewayCertificates(@Nullable TlsFiles files)
+  static @Nullable PeerCertificates loadGatewayCertificates(@Nullable TlsFiles files)
       throws IOException {
     try {
       return files == null ? null : PeerCertificates.open(files);

@@ -91,7 +91,7 @@ class ClusterStatusTableFormatterTest {
             null,
             null);
     ClusterShard shard = new ClusterShard("main", null, List.of(copy), null, List.of());
-    return new Cluster("n1", false, "", List.of(node), List.of(shard), List.of(), null);
+    return new Cluster("n1", false, "", List.of(node), List.of(shard), List.of(), null, null);
   }
 
   private static ObservedCluster seen(@Nullable Cluster known, PeerStatus... nodes) {

@@ -231,7 +231,7 @@ final class Fan {
   private void read(Run run) {
     Response response =
         run.node
-            .server()
+            .entry()
             .send(
                 "GET",
                 "/v1/events/" + event.key + "/waiting-list/entries/" + entry + "?key=" + key,

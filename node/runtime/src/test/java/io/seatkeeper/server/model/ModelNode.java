@@ -10,10 +10,12 @@ import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
@@ -23,6 +25,7 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,12 +38,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A real node with two workspaces, its mail server, and a shop that receives webhooks. */
 final class ModelNode implements AutoCloseable {
@@ -65,6 +71,7 @@ final class ModelNode implements AutoCloseable {
   private final Path directory;
   private final Function<Path, ServerConfig> configs;
   private TestServer server;
+  private @Nullable TestServer edge;
   private int runs;
   private int restores;
 
@@ -200,6 +207,44 @@ final class ModelNode implements AutoCloseable {
     return server;
   }
 
+  /** The node that receives the requests. */
+  TestServer entry() {
+    return edge == null ? server : edge;
+  }
+
+  /** Adds a cell in another region, through which all requests then go. */
+  void addEdgeCell() {
+    ServerConfig usual = configs.apply(directory.resolve("edge"));
+    ClusterConfig cluster =
+        ClusterConfig.of(
+                "n2",
+                "127.0.0.1:" + FreePort.any(),
+                Objects.requireNonNull(usual.node().cluster()).seeds())
+            .standing(new Locality("far", "", "edge"), true);
+    NodeConfig node =
+        TestServer.stableMember(directory.resolve("edge"), cluster).withTime(server.time());
+    try (ClusterSetup setup = new ClusterSetup(node)) {
+      setup.join();
+    }
+    edge = server.joinedBy(usual.withNode(node));
+    awaitCells();
+  }
+
+  private void awaitCells() {
+    for (TestServer node : edge == null ? List.<TestServer>of() : List.of(server, edge)) {
+      Until.holds(
+          "the cells are connected",
+          () ->
+              node.router().cells().active().size() == 2
+                  && Stream.of("/v1/events", "/v1/changes?after=now")
+                      .allMatch(
+                          path ->
+                              node.send("GET", path, workspaces.getFirst().owner(), null, Map.of())
+                                      .status()
+                                  == 200));
+    }
+  }
+
   /** A name that no earlier run on this node had. */
   String nextRun() {
     return "r" + ++runs;
@@ -220,6 +265,7 @@ final class ModelNode implements AutoCloseable {
       throw new UncheckedIOException(e);
     }
     server = server.restarted(payments);
+    awaitCells();
     backUp();
     passMailHandover();
   }
@@ -261,6 +307,7 @@ final class ModelNode implements AutoCloseable {
 
   @Override
   public void close() {
+    entry().close();
     server.close();
     shop.stop(0);
     post.close();

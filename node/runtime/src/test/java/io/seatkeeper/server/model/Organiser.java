@@ -32,7 +32,8 @@ final class Organiser {
             new Event(run.node.workspaces.getLast(), run.name + "d.rival", 4000));
     for (Event event : events) {
       run.ledger.events.add(event);
-      JsonObject body = JsonObject.of("key", event.key, "chart", "hall", "name", "Event");
+      JsonObject body =
+          JsonObject.of("key", event.key, "chart", "hall", "name", "Event", "region", "local");
       if (BuyerRules.isLimited(run, event)) {
         body.put("settings", JsonObject.of("purchaseLimit", Fixture.PURCHASE_LIMIT));
       }

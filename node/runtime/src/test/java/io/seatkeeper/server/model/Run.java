@@ -227,7 +227,7 @@ final class Run {
 
   Response send(
       String method, String path, String key, @Nullable String body, Map<String, String> headers) {
-    Response response = node.server().send(method, path, key, body, headers);
+    Response response = node.entry().send(method, path, key, body, headers);
     if (response.status() == 503 && response.code().equals("GROUP_FROZEN")) {
       // As the response asks: a move leaves a frozen copy behind for a moment.
       Until.holds(
@@ -235,7 +235,7 @@ final class Run {
           () ->
               node.server().router().eventShards().stream()
                   .allMatch(shard -> node.server().router().groupsThatLeft(shard).isEmpty()));
-      response = node.server().send(method, path, key, body, headers);
+      response = node.entry().send(method, path, key, body, headers);
     }
     String shown = body == null ? "" : body.substring(0, Math.min(body.length(), 160));
     log.add("  %s %s %s -> %d".formatted(method, path, shown, response.status()));
@@ -243,7 +243,7 @@ final class Run {
   }
 
   String text(String key, String path) {
-    Response response = node.server().send("GET", path, key, null, Map.of());
+    Response response = node.entry().send("GET", path, key, null, Map.of());
     Fault.require("a read succeeds", response.status() == 200, path + " " + response.body());
     return response.body();
   }

@@ -40,6 +40,6 @@ final class Staff {
   }
 
   private static int readOrders(Run run, Map<String, String> session) {
-    return run.node.server().send("GET", "/v1/orders", null, null, session).status();
+    return run.node.entry().send("GET", "/v1/orders", null, null, session).status();
   }
 }

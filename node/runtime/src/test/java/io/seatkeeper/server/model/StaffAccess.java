@@ -154,7 +154,7 @@ final class StaffAccess {
   private JsonObject changeAccount(JsonObject body) {
     Response response =
         run.node
-            .server()
+            .entry()
             .send(
                 "POST",
                 "/admin/account",
@@ -215,7 +215,7 @@ final class StaffAccess {
   }
 
   private int sessionStatus() {
-    return run.node.server().send("GET", "/admin/account", null, null, session).status();
+    return run.node.entry().send("GET", "/admin/account", null, null, session).status();
   }
 
   private Response send(String method, String path, String key, JsonObject body) {

@@ -62,4 +62,9 @@ public interface PaymentOrderAccess {
    * @throws io.seatkeeper.server.problem.ProblemException if the log does not respond
    */
   Outcome submit(OrderName order, Step step) throws InterruptedException;
+
+  /** Whether another cell answers for an order. A provider reports those of all cells. */
+  default boolean isInAnotherCell(OrderName name) {
+    return false;
+  }
 }

@@ -383,6 +383,9 @@ public final class PaymentProcessor implements AutoCloseable {
   }
 
   private boolean tryReconcile(OrderName name) throws InterruptedException {
+    if (orders.isInAnotherCell(name)) {
+      return true;
+    }
     if (orders.find(name) == null) {
       LOG.warn(
           "The provider reported order {}, which does not exist or was deleted; check with the"

@@ -66,6 +66,9 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
         GRACE_MILLIS,
         () -> {
           try {
+            if (orders.isInAnotherCell(order)) {
+              return;
+            }
             OrderContext ordered = orders.find(order);
             if (ordered == null
                 || NextPaymentStep.decide(ordered.order(), seen) != NextPaymentStep.Step.NOTHING) {
@@ -80,11 +83,17 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
 
   @Override
   public void refund(OrderName order, String payment) throws InterruptedException {
+    if (orders.isInAnotherCell(order)) {
+      return;
+    }
     refunds.check(order, payment);
   }
 
   @Override
   public void dispute(OrderName order, Dispute dispute) throws InterruptedException {
+    if (orders.isInAnotherCell(order)) {
+      return;
+    }
     if (dispute.state() == Dispute.State.LOST) {
       lostDisputes.recordLoss(order, dispute);
     }

@@ -10,6 +10,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,7 @@ final class EventListingHandler {
 
   void respond(HttpServerRequest request, String path) {
     withListings(
+        isEventCalendar(path) ? source.listings() : source.listingsOfAllCells(),
         list -> {
           List<PublicEventListing> shows =
               list.stream().filter(PublicEventListing::listed).toList();
@@ -100,6 +103,7 @@ final class EventListingHandler {
   /** Passes an event's listing to a callback; null if it has none. */
   void withListing(String event, Consumer<@Nullable PublicEventListing> then) {
     withListings(
+        source.listings(),
         shows ->
             then.accept(
                 shows.stream()
@@ -111,6 +115,13 @@ final class EventListingHandler {
   /** Continues with the markup of the seller's legal links, which all events share. */
   void withLegalLinks(HttpServerRequest request, Consumer<String> then) {
     withListings(
+        source
+            .listings()
+            .thenCompose(
+                local ->
+                    local.isEmpty()
+                        ? source.listingsOfAllCells()
+                        : CompletableFuture.completedStage(local)),
         shows ->
             then.accept(
                 shows.isEmpty()
@@ -128,8 +139,9 @@ final class EventListingHandler {
             + StructuredEventData.jsonLdScript(List.of(show), origin);
   }
 
-  private void withListings(Consumer<List<PublicEventListing>> then) {
-    Future.fromCompletionStage(source.listings(), Vertx.currentContext())
+  private static void withListings(
+      CompletionStage<List<PublicEventListing>> listings, Consumer<List<PublicEventListing>> then) {
+    Future.fromCompletionStage(listings, Vertx.currentContext())
         .onComplete(read -> then.accept(read.succeeded() ? read.result() : List.of()));
   }
 

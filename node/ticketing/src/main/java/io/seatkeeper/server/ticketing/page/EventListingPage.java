@@ -1,6 +1,5 @@
 package io.seatkeeper.server.ticketing.page;
 
-import io.seatkeeper.server.text.Letterhead;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class EventListingPage {
                     + "</p>"
                 : renderItems(shows, words))
             + pageLinks(query, matching.size(), words);
-    Letterhead letterhead = all.getFirst().letterhead();
+    PublicEventListing.Branding letterhead = all.getFirst().letterhead();
     String title = texts.text(language, "shows.title");
     return document.html(
         texts,
@@ -100,7 +99,7 @@ final class EventListingPage {
     return links.isEmpty() ? "" : "<nav>" + links + "</nav>";
   }
 
-  private static String letterhead(Letterhead letterhead) {
+  private static String letterhead(PublicEventListing.Branding letterhead) {
     String logo =
         letterhead.logo().isEmpty()
             ? ""

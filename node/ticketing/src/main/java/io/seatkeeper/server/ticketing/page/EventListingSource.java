@@ -11,4 +11,9 @@ public interface EventListingSource {
 
   /** Returns the events that have public details and are not over, soonest first. */
   CompletionStage<List<PublicEventListing>> listings();
+
+  /** The listings of all cells, whereas {@link #listings} has this cell's. */
+  default CompletionStage<List<PublicEventListing>> listingsOfAllCells() {
+    return listings();
+  }
 }

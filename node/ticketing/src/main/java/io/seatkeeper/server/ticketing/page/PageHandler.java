@@ -129,6 +129,16 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     liveReload.serveFrom(sources);
   }
 
+  /** The event whose page or order a request reads; null for any other request. */
+  public static @Nullable String eventOf(HttpServerRequest request) {
+    String path = String.valueOf(request.path());
+    boolean reads =
+        request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
+    return reads && (path.startsWith(EVENT_PATH) || path.startsWith(ORDER_PATH))
+        ? urlDecode(path.split("/", -1)[2])
+        : null;
+  }
+
   @Override
   public void handle(HttpServerRequest request) {
     HttpServerResponse response = request.response();

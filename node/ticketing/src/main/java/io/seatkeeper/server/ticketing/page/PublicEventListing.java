@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.text.SearchText;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param listed whether it appears in the public list
  * @param changed the time of the last change or of the cancellation
  */
+@Json
 public record PublicEventListing(
     String event,
     String name,
@@ -39,7 +41,7 @@ public record PublicEventListing(
     boolean listed,
     Instant created,
     Instant changed,
-    Letterhead letterhead,
+    Branding letterhead,
     LegalPages legal) {
   /** The venue's address. Missing parts are empty. */
   public record Place(String name, String street, String postalCode, String town, String country) {
@@ -78,4 +80,7 @@ public record PublicEventListing(
   SearchText searchText() {
     return SearchText.of(String.join(" ", name, subtitle, place.nameAndTown()));
   }
+
+  /** A {@link Letterhead} without the bytes of its logo, which pages link to by name. */
+  public record Branding(String name, String logo) {}
 }

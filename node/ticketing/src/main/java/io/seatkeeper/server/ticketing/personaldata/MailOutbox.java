@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 public final class MailOutbox {
 
   public static final PersonalDataKind<QueuedEmail> UNSENT =
-      new PersonalDataKind<>("mail", QueuedEmail.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
+      new PersonalDataKind<>(
+          "mail", QueuedEmail.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.SKIP_SALES);
 
   private final TimeSource time;
   private final PersonalDataStore personalData;

@@ -11,6 +11,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ public final class PersonalDataRequests {
           AskedOfBuyers.class,
           AskedOfBuyers.USUAL,
           new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.WITH_EVENT,
@@ -113,7 +115,11 @@ public final class PersonalDataRequests {
 
   @Json
   @ResponseSchema
-  public record Forgotten(@ApiDoc("The number of records erased.") int records) {}
+  public record Forgotten(@ApiDoc("The number of records erased.") int records) {
+    public static Forgotten sum(List<Forgotten> parts) {
+      return new Forgotten(parts.stream().mapToInt(Forgotten::records).sum());
+    }
+  }
 
   @Json
   @ApiDoc

@@ -12,6 +12,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -41,11 +42,13 @@ import org.jspecify.annotations.Nullable;
 public final class PersonalDataStore {
 
   public static final PersonalDataKind<Buyer> ORDER =
-      new PersonalDataKind<>("order", Buyer.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
+      new PersonalDataKind<>(
+          "order", Buyer.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
 
   /** The workspace's settings for retention and reminders. */
   public static final PersonalDataKind<KeepingRule> RULES =
-      new PersonalDataKind<>("rules", KeepingRule.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
+      new PersonalDataKind<>(
+          "rules", KeepingRule.class, BelongsTo.WORKSPACE, Location.GLOBAL, OnGoLive.COPY);
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(3);

@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -19,7 +20,8 @@ import java.util.stream.Gatherers;
 public final class PromoCodeHolderStore {
 
   public static final PersonalDataKind<Holders> KIND =
-      new PersonalDataKind<>("holders", Holders.class, BelongsTo.EVENT, OnGoLive.COPY);
+      new PersonalDataKind<>(
+          "holders", Holders.class, BelongsTo.EVENT, Location.CELL, OnGoLive.COPY);
 
   public static final int MAX_NAME_LENGTH = 100;
 

@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -19,7 +20,7 @@ public final class ReceiptRecipientStore {
 
   public static final PersonalDataKind<KeptRecipient> KIND =
       new PersonalDataKind<>(
-          "recipient", KeptRecipient.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
+          "recipient", KeptRecipient.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore personalData;
 

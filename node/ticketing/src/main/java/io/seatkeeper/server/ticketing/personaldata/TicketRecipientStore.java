@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -15,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class TicketRecipientStore {
 
   public static final PersonalDataKind<Recipient> KIND =
-      new PersonalDataKind<>("transfer", Recipient.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
+      new PersonalDataKind<>(
+          "transfer", Recipient.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore personalData;
 

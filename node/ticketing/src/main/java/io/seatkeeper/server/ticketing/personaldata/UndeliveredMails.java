@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -17,7 +18,7 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
 
   public static final PersonalDataKind<Failure> KIND =
       new PersonalDataKind<>(
-          "undelivered", Failure.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
+          "undelivered", Failure.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.SKIP_SALES);
 
   private static final Duration RETENTION = Duration.ofDays(30);
 

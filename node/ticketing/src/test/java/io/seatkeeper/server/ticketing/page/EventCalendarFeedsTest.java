@@ -3,7 +3,6 @@ package io.seatkeeper.server.ticketing.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.text.Letterhead;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -35,7 +34,7 @@ class EventCalendarFeedsTest {
             true,
             CREATED,
             CREATED.plusSeconds(90),
-            Letterhead.NONE,
+            new PublicEventListing.Branding("", ""),
             LegalPages.NONE);
 
     String calendar =

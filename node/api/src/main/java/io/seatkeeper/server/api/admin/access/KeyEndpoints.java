@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.access;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
@@ -35,6 +36,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
@@ -57,6 +59,7 @@ public final class KeyEndpoints {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP_KEYS,
           OnRestore.KEEP_LATEST,
           Archiving.NEVER,
@@ -79,16 +82,19 @@ public final class KeyEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/keys", WORKSPACE, RouteAccess.SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, AccessKeys.class)
             .handle(this::list),
         Route.post("/v1/keys", WORKSPACE, RouteAccess.SECRET)
+            .routedTo(PRIMARY)
             .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
             .replaying(Route.Replay.BY_ENDPOINT)
             .accepting(KeyRequests.NewKey.class)
             .returning(201, NewAccessKey.class)
             .handle(this::add),
         Route.delete("/v1/keys/{name}", WORKSPACE, RouteAccess.SECRET)
+            .routedTo(PRIMARY)
             .with(RETURNS_TOKEN, ALLOWED_IN_QUARANTINE)
             .returning(204)
             .handle(this::revoke));

@@ -23,7 +23,9 @@ public final class KeyResponses {
       @ApiDoc("The key's role: owner, box-office, door or reader.") String role,
       @ApiDoc("The id of the staff account; absent for a key.") @Nullable String account,
       @ApiDoc("True for a test workspace whose events have gone live; otherwise absent.")
-          @Nullable Boolean goneLive) {}
+          @Nullable Boolean goneLive,
+      @ApiDoc("The regions in which an event can be created; absent in a cluster without cells.")
+          @Nullable List<String> regions) {}
 
   @Json
   @ResponseSchema

@@ -3,6 +3,8 @@ package io.seatkeeper.server.api.admin.access;
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.DOOR;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -27,7 +29,9 @@ import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.SessionCookie;
@@ -56,6 +60,7 @@ public final class SessionEndpoints {
   private static final String SET_COOKIE = "set-cookie";
 
   private final TimeSource time;
+  private final Cells cells;
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
@@ -75,7 +80,9 @@ public final class SessionEndpoints {
       ApiKeyCache keys,
       StaffLogin staffLogin,
       TrustedProxies proxies,
-      TimeSource time) {
+      TimeSource time,
+      Cells cells) {
+    this.cells = cells;
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
     this.keys = keys;
@@ -87,15 +94,24 @@ public final class SessionEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.postUnkeyed(PATH, WORKSPACE, OPEN)
+            // Every cell has the keys, but only the primary cell has the staff accounts.
+            .routedTo(
+                new CellRouting.Conditional(
+                    exchange ->
+                        exchange.body(KeyRequests.LogIn.class).secretKey() == null
+                            ? PRIMARY
+                            : LOCAL))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(KeyRequests.LogIn.class)
             .returning(200, LoggedIn.class)
             .handle(this::logIn),
         Route.get(PATH, WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, DOOR, BOX_OFFICE)
             .returning(200, LoggedIn.class)
             .handle(this::read),
         Route.delete(PATH, WORKSPACE, SECRET)
+            .routedTo(CellRouting.Fixed.PRIMARY_IF_REACHABLE)
             .allowing(READER, DOOR, BOX_OFFICE)
             .with(ALLOWED_IN_QUARANTINE)
             .replaying(Route.Replay.BY_ENDPOINT)
@@ -228,6 +244,7 @@ public final class SessionEndpoints {
             remaining,
             KeyRoleNames.nameOf(credential.role()),
             StaffGrants.accountOf(credential),
-            GoLiveEndpoint.isDone(catalogue, credential.workspace()) ? Boolean.TRUE : null));
+            GoLiveEndpoint.isDone(catalogue, credential.workspace()) ? Boolean.TRUE : null,
+            cells.directory().isDivided() ? cells.directory().regions() : null));
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.cluster;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 
@@ -49,10 +50,12 @@ public final class BackupEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/cluster/backup", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .returning(200, BackupStatus.class)
             .handle(this::readStatus),
         Route.put("/v1/cluster/backup", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .accepting(BackupStep.class)
             .returning(200, BackupState.class)
             .handle(this::startOrFinishBackup));

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.cluster;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 
@@ -100,23 +101,28 @@ public final class ClusterEndpoints implements AutoCloseable {
   public List<Route> routes() {
     return List.of(
         Route.get("/v1/cluster", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Cluster.class)
             .handle(this::readStatus),
         Route.get("/v1/cluster/series", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .integerQuery("seconds")
             .returning(200, CommandSeries.class)
             .handle(this::readSeries),
         Route.get("/v1/cluster/alerts", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Alerts.class)
             .handle(this::readAlerts),
         Route.postUnkeyed("/v1/cluster/shards/{shard}/transfer", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .accepting(Transfer.class)
             .returning(200, Transferred.class)
             .handle(this::transferLeadership),
         Route.put("/v1/cluster/nodes/{node}/drain", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .accepting(Drain.class)
             .returning(200, Drained.class)
             .handle(this::drain));

@@ -23,7 +23,11 @@ public final class ClusterResponses {
       @ApiDoc("All shards.") List<ClusterShard> shards,
       @ApiDoc("Problems found in the nodes' reports, most severe first.") List<Check> checks,
       @ApiDoc("The placement of voters and leaders; absent on a standalone node.")
-          @Nullable ClusterPlacement placement) {}
+          @Nullable ClusterPlacement placement,
+      @ApiDoc(
+              "All cells; absent in a cluster without cells. The other fields describe the cell of"
+                  + " the responding node.")
+          @Nullable List<ClusterCell> cells) {}
 
   @Json
   @ResponseSchema
@@ -192,4 +196,14 @@ public final class ClusterResponses {
       @ApiDoc("Whether it is draining.") boolean draining,
       @ApiDoc("The shards that it still leads because no other replica had caught up.")
           List<String> leads) {}
+
+  @Json
+  @ResponseSchema
+  public record ClusterCell(
+      @ApiDoc("The cell's name.") String name,
+      @ApiDoc("Whether it owns the data that all cells share.") boolean primary,
+      @ApiDoc("Whether the responding node is in it.") boolean own,
+      @ApiDoc("Whether the responding node can reach it.") boolean reachable,
+      @ApiDoc("The regions of its nodes.") List<String> regions,
+      @ApiDoc("The number of its nodes.") int nodes) {}
 }

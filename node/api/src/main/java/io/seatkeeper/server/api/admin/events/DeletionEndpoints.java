@@ -30,6 +30,7 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
@@ -41,6 +42,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that delete events, list deleted events and restore them. */
@@ -82,6 +84,10 @@ public final class DeletionEndpoints {
             .returning(204)
             .handle(this::delete),
         Route.read(DELETED, WORKSPACE, SECRET)
+            .routedTo(
+                CellRouting.merging(
+                    DeletedEvents.class,
+                    lists -> latestFirst(lists.stream().flatMap(list -> list.items().stream()))))
             .allowing(READER, BOX_OFFICE)
             .returning(200, DeletedEvents.class)
             .handle(this::list),
@@ -161,8 +167,12 @@ public final class DeletionEndpoints {
               (number, event) ->
                   found.add(event.withStartOf(eventDetails.getDeleted(workspace, number))));
     }
-    found.sort(Comparator.comparing(DeletedEvent::deletedAt).reversed());
-    return ApiResponse.json(200, new DeletedEvents(found));
+    return ApiResponse.json(200, latestFirst(found.stream()));
+  }
+
+  private static DeletedEvents latestFirst(Stream<DeletedEvent> found) {
+    return new DeletedEvents(
+        found.sorted(Comparator.comparing(DeletedEvent::deletedAt).reversed()).toList());
   }
 
   private static Map<Integer, DeletedEvent> deletedEvents(ShardView view, String workspace) {

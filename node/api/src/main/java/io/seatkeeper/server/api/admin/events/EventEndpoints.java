@@ -19,6 +19,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.admin.cells.HomeAssigner;
 import io.seatkeeper.server.api.admin.events.EventResponses.Event;
 import io.seatkeeper.server.api.admin.events.EventResponses.EventRules;
 import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
@@ -33,7 +34,9 @@ import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.metrics.DoubleSaleDetector;
@@ -54,6 +57,7 @@ public final class EventEndpoints {
       Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?");
 
   private final ShardRouter shards;
+  private final HomeAssigner homeAssigner;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
   private final EventShardAssigner assigner;
@@ -74,7 +78,10 @@ public final class EventEndpoints {
       DeletedEventDocuments documents,
       DocumentStore<AskedOfBuyers> requiredDetails,
       EventDetailsStore eventDetails,
-      EventCancellationStore cancellations) {
+      EventCancellationStore cancellations,
+      Cells cells,
+      HomeAssigner homeAssigner) {
+    this.homeAssigner = homeAssigner;
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
@@ -85,12 +92,13 @@ public final class EventEndpoints {
     this.eventDetails = eventDetails;
     this.cancellations = cancellations;
     this.assigner = new EventShardAssigner(shards, events, dispatcher, setups);
-    this.updater = new EventChartUpdater(shards, dispatcher, setups);
+    this.updater = new EventChartUpdater(shards, dispatcher, setups, cells);
   }
 
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/events", WORKSPACE, SECRET)
+            .routedTo((CellRouting.Chosen) this::chooseHome)
             .with(RETURNS_TOKEN)
             .accepting(EventRequests.NewEvent.class)
             .returning(201, Event.class)
@@ -105,13 +113,32 @@ public final class EventEndpoints {
             .handle(this::update));
   }
 
-  private ApiResponse create(Exchange exchange) throws InterruptedException {
+  private static EventRequests.NewEvent parseNewEvent(Exchange exchange) {
     EventRequests.NewEvent body = exchange.body(EventRequests.NewEvent.class);
     if (!KEY.matcher(body.key()).matches()) {
       throw Problems.invalidValue(
           "/key",
           "An event key must be name or group.name. Each part has up to 64 lower-case letters,"
               + " digits, _ and -, and begins with a letter or digit.");
+    }
+    return body;
+  }
+
+  private int chooseHome(Exchange exchange) throws InterruptedException {
+    EventRequests.NewEvent body = parseNewEvent(exchange);
+    return homeAssigner.assign(
+        new HomeAssigner.NewGroup(
+            EventDirectory.groupOf(body.key()),
+            exchange.credential().workspace(),
+            body.chart(),
+            body.chartVersion() == null ? 0 : body.chartVersion(),
+            body.region()));
+  }
+
+  private ApiResponse create(Exchange exchange) throws InterruptedException {
+    EventRequests.NewEvent body = parseNewEvent(exchange);
+    if (body.region() != null && shards.shardWithEvent(body.key()) == null) {
+      homeAssigner.requireRegion(body.region());
     }
     EventSettings settings =
         EventRequests.Settings.toSettingsChange(body.settings()).appliedTo(EventSettings.DEFAULT);
@@ -225,7 +252,8 @@ public final class EventEndpoints {
         detector,
         requiredDetails.get(workspace, snapshot.key()).record(),
         ShowTimeParser.of(eventDetails.get(workspace, snapshot.key()).record()),
-        cancellations.find(workspace, snapshot.key()) != null);
+        cancellations.find(workspace, snapshot.key()) != null,
+        shards.cells().isEmpty() ? null : shards.cells().own().name());
   }
 
   private static EventSnapshot readSnapshot(Shard shard, int number, String key) {
@@ -281,7 +309,8 @@ public final class EventEndpoints {
         DoubleSaleDetector detector,
         AskedOfBuyers asked,
         ShowTimeParser parser,
-        boolean cancelled) {
+        boolean cancelled,
+        @Nullable String cell) {
       Instant starts = parser.starts();
       return new Event(
           key,
@@ -301,7 +330,8 @@ public final class EventEndpoints {
           EventRules.of(settings, asked.mailOptional()),
           starts == null ? null : starts.toString(),
           starts == null ? null : parser.zone().getId(),
-          cancelled ? true : null);
+          cancelled ? true : null,
+          cell);
     }
   }
 }

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists and searches a workspace's events by key and by date. Not for event loops. */
 final class EventIndex implements Mirror {
   /** The start of an event without a date, which sorts after all others. */
-  private static final long UNDATED = Long.MAX_VALUE;
+  static final long UNDATED = Long.MAX_VALUE;
 
   private static final String DATES =
       """

@@ -11,15 +11,21 @@ import io.seatkeeper.server.api.admin.events.EventIndex.Position;
 import io.seatkeeper.server.api.admin.events.EventIndex.Search;
 import io.seatkeeper.server.api.admin.events.EventResponses.Event;
 import io.seatkeeper.server.api.admin.events.EventResponses.Events;
+import io.seatkeeper.server.cell.MergedPage;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problems;
 import java.math.BigInteger;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +35,9 @@ final class EventListEndpoints {
   private static final int MAX_PAGE_SIZE = 1000;
   private static final int MAX_TEXT = 200;
   private static final Pattern CURSOR = Pattern.compile("(-?\\d{1,19})/(.+)");
+
+  private static final Comparator<String> BY_DATE =
+      Comparator.comparing(cursor -> Objects.requireNonNull(parseCursor(cursor)));
 
   private final EventIndex index;
   private final EventEndpoints events;
@@ -43,18 +52,21 @@ final class EventListEndpoints {
   List<Route> routes() {
     return List.of(
         Route.read("/v1/events", WORKSPACE, SECRET)
+            .routedTo(merging(Event::key, Comparator.naturalOrder()))
             .allowing(READER, DOOR, BOX_OFFICE)
             .integerQuery("limit")
             .query("after")
             .returning(200, Events.class)
             .handle(this::listByKey),
         Route.read("/v1/upcoming-events", WORKSPACE, SECRET)
+            .routedTo(merging(EventListEndpoints::cursorOf, BY_DATE))
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
             .returning(200, Events.class)
             .handle(exchange -> listByDate(exchange, false)),
         Route.read("/v1/past-events", WORKSPACE, SECRET)
+            .routedTo(merging(EventListEndpoints::cursorOf, BY_DATE.reversed()))
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
@@ -88,7 +100,7 @@ final class EventListEndpoints {
     return pageResponse(
         exchange,
         found.stream().limit(limit).map(Position::key),
-        last == null ? null : last.startsAtMillis() + "/" + last.key());
+        last == null ? null : cursorOf(last.startsAtMillis(), last.key()));
   }
 
   private static int parseLimit(Exchange exchange) {
@@ -111,5 +123,32 @@ final class EventListEndpoints {
     List<Event> items =
         keys.flatMap(key -> events.describe(exchange.credential(), key).stream()).toList();
     return ApiResponse.json(200, new Events(items, next));
+  }
+
+  private static String cursorOf(long startsAtMillis, String key) {
+    return startsAtMillis + "/" + key;
+  }
+
+  private static String cursorOf(Event event) {
+    String startsAt = event.startsAt();
+    return cursorOf(
+        startsAt == null ? EventIndex.UNDATED : Instant.parse(startsAt).toEpochMilli(),
+        event.key());
+  }
+
+  private static CellRouting merging(Function<Event, String> cursor, Comparator<String> order) {
+    return new CellRouting.Merged(
+        (exchange, responses) -> {
+          List<Events> pages = responses.parse(Events.class);
+          MergedPage<String, Event> page =
+              MergedPage.of(
+                  pages.stream()
+                      .flatMap(each -> each.items().stream())
+                      .collect(Collectors.toMap(cursor, event -> event)),
+                  pages.stream().flatMap(each -> Stream.ofNullable(each.next())).toList(),
+                  order,
+                  parseLimit(exchange));
+          return ApiResponse.json(200, new Events(page.items(), page.next()));
+        });
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.events;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -28,7 +29,13 @@ public final class EventRequests {
       @ApiDoc(
               "Whether the event is a draft until its sale is scheduled or opened. By default it is"
                   + " on sale immediately.")
-          @Nullable Boolean draft) {}
+          @Nullable Boolean draft,
+      @ApiDoc(
+              "The region of the cell that stores the event and its buyers' data; by default the"
+                  + " cell with the fewest events. All events of a placement group are in one"
+                  + " cell.")
+          @FieldLimits(min = 1, max = Locality.MAX_NAME)
+          @Nullable String region) {}
 
   @Json
   @ApiDoc

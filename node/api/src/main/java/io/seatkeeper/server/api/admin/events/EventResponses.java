@@ -41,7 +41,9 @@ public final class EventResponses {
       @ApiDoc(value = "The event's start time; absent if not set.", format = "date-time")
           @Nullable String startsAt,
       @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone,
-      @ApiDoc("True if the event is cancelled; otherwise absent.") @Nullable Boolean calledOff) {}
+      @ApiDoc("True if the event is cancelled; otherwise absent.") @Nullable Boolean calledOff,
+      @ApiDoc("The cell that stores it; absent in a cluster without cells.")
+          @Nullable String cell) {}
 
   /** An event's places, revenue and recent activity on this node. */
   @Json

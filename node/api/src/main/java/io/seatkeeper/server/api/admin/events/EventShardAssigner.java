@@ -14,10 +14,12 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.coordination.AddedShards;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
@@ -114,7 +116,9 @@ public final class EventShardAssigner {
     }
     Shard shard = shards.named(name);
     if (shard == null) {
-      throw EventDirectory.notCaughtUp();
+      throw Cell.ofPlacement(placed).isPresent()
+          ? Cells.inAnotherCell(group)
+          : EventDirectory.notCaughtUp();
     }
     return shard;
   }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.admin.events;
 
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.admin.cells.HomeAssigner;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
@@ -48,7 +49,8 @@ public final class EventsFeature extends ApiFeature {
       ReceiptWordingArchive wordingArchive,
       ResalePolicy resale,
       TillStore tills,
-      DataKinds kinds) {
+      DataKinds kinds,
+      HomeAssigner homeAssigner) {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
     CommandDispatcher dispatcher = context.dispatcher();
@@ -66,7 +68,9 @@ public final class EventsFeature extends ApiFeature {
             deletedDocuments,
             requiredDetails,
             eventDetails,
-            cancellations);
+            cancellations,
+            context.cells(),
+            homeAssigner);
     addRoutes(endpoints.routes());
     addRoutes(
         new EventListEndpoints(

@@ -31,6 +31,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -64,6 +65,7 @@ public final class IdempotencyCache {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

@@ -47,6 +47,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
@@ -67,6 +68,7 @@ public final class StoredData {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.Cluster(),
+          Location.CELL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,
@@ -90,6 +92,7 @@ public final class StoredData {
               SeatsioConfigStore.KIND,
               SeatsioEvents.KIND,
               ScannerKeys.SERIES,
+              ScannerKeys.ISSUED_IN_CELL,
               TaxStore.KIND,
               ReceiptWordingArchive.KIND,
               ReceiptNumbers.SERIES,

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -54,21 +55,25 @@ final class RestoreEndpoints {
   List<Route> routes() {
     return List.of(
         Route.get(PATH, WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .returning(200, RestoreStatus.class)
             .handle(this::status),
         Route.get(PATH + "/later-sales", WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .query("after")
             .integerQuery("limit")
             .returning(200, PendingSalePage.class)
             .handle(this::listPendingSales),
         Route.post(PATH + "/reconciliations", WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(ReconciliationRequest.class)
             .returning(200, ReconciliationResult.class)
             .handle(this::reconcile),
         Route.post(PATH + "/promotion", CLUSTER, SECRET)
+            .routedTo(LOCAL)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(Promotion.class)
             .returning(200, RestoreStatus.class)

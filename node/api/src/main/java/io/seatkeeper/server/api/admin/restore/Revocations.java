@@ -8,9 +8,11 @@ import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.server.api.admin.setup.RestoredConnections;
@@ -18,6 +20,7 @@ import io.seatkeeper.server.api.admin.staff.RestoredStaff;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.shop.changes.RestoredWebhooks;
 import io.seatkeeper.server.auth.RevokedSessions;
+import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.io.IOException;
 import java.util.List;
@@ -58,6 +61,16 @@ record Revocations(OfflineCluster cluster, ShardView later) {
   }
 
   void revokeStaffAccess(long pointMillis) throws IOException {
+    if (!CellDirectory.readFrom(later).isPrimary()) {
+      // The accounts are in the primary cell, and were not rolled back.
+      for (WorkspaceView workspace : cluster.catalogue().workspaces()) {
+        for (StoredDocument grants :
+            later.documents(workspace.workspace(), StaffGrants.KIND.prefix())) {
+          cluster.copyDocument(grants, grants.name());
+        }
+      }
+      return;
+    }
     RestoredStaff.Changes changes =
         new RestoredStaff(cluster.catalogue(), later, pointMillis, cluster.notices::add)
             .planChanges(cluster.personalData());

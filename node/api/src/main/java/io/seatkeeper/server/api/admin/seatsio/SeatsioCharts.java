@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -50,14 +51,15 @@ final class SeatsioCharts {
       SeatsioConfigStore configs,
       ChartEndpoints chartEndpoints,
       DraftDrawingStore drawings,
-      ChartDetailsStore chartDetails) {
+      ChartDetailsStore chartDetails,
+      Cells cells) {
     this.events = events;
     this.configs = configs;
     this.chartEndpoints = chartEndpoints;
     this.drawings = drawings;
     this.chartDetails = chartDetails;
     this.catalogue = shards.catalogue();
-    this.eventChartUpdater = new EventChartUpdater(shards, dispatcher, setups);
+    this.eventChartUpdater = new EventChartUpdater(shards, dispatcher, setups, cells);
   }
 
   List<Route> routes() {

@@ -15,6 +15,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -33,6 +34,7 @@ public final class SeatsioConfigStore {
           SeatsioEventConfig.class,
           SeatsioEventConfig.NONE,
           new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.WITH_EVENT,

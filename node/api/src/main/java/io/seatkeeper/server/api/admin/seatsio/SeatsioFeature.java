@@ -30,7 +30,8 @@ public final class SeatsioFeature extends ApiFeature {
             configs,
             chartEndpoints,
             drawings,
-            chartDetails);
+            chartDetails,
+            context.cells());
     addRoutes(
         new SeatsioEventEndpoints(
                 context.shards(),

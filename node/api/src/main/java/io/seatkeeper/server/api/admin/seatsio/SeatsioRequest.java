@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -52,7 +53,7 @@ record SeatsioRequest(JsonObject json) {
             ? Route.get(template, scope, RouteAccess.SECRET)
             : Route.keyed(method, template, scope, RouteAccess.SECRET)
                 .accepting(Content.ANY_JSON, RequestBody.DEFAULT_MAX_BYTES);
-    return route.handleOnLoop(checked);
+    return route.routedTo(CellRouting.Fixed.UNDIVIDED).handleOnLoop(checked);
   }
 
   /** A key works in its own workspace only, and event keys recur in others. */

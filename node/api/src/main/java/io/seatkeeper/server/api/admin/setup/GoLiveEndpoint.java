@@ -36,6 +36,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -58,6 +59,7 @@ public final class GoLiveEndpoint {
           Progress.class,
           Progress.NONE,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.SKIP,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.setup;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -77,24 +78,30 @@ final class IntegrationSettingsEndpoints {
   List<Route> routes() {
     return List.of(
         Route.read(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Connections.class)
             .handle(this::settingsResponse),
         Route.put(PATH + "/mail", CLUSTER, SECRET)
+            .routedTo(PRIMARY)
             .accepting(MailAccount.class)
             .returning(200, Connections.class)
             .handle(this::setMail),
         Route.delete(PATH + "/mail", CLUSTER, SECRET)
+            .routedTo(PRIMARY)
             .returning(200, Connections.class)
             .handle(each -> storeMailAccount(each, MailAccount.NONE)),
         Route.put(PATH + "/cards", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(CardKeys.class)
             .returning(200, Connections.class)
             .handle(this::setCards),
         Route.delete(PATH + "/cards", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .returning(200, Connections.class)
             .handle(each -> storeCardKeys(each, CardKeys.NONE)),
         Route.put(PATH + "/address", CLUSTER, SECRET)
+            .routedTo(PRIMARY)
             .accepting(WebAddress.class)
             .returning(200, Connections.class)
             .handle(this::setAddress));

@@ -23,6 +23,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.MailSettings;
@@ -51,6 +52,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
           MailAccount.class,
           MailAccount.NONE,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.SKIP_CARD_KEYS,
           OnRestore.CUSTOM,
           Archiving.NEVER,
@@ -65,6 +67,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   final DocumentStore<CardKeys> cards;
   final DocumentStore<WebAddress> address;
   private final DocumentStore<StoredCertificate> certificate;
+  private final boolean primaryCell;
   private final Shard catalogue;
   private final PaymentSettings paymentSettings;
   private final ActiveMailServer mailServer;
@@ -82,7 +85,9 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
       Restores restores,
       DocumentStores stores,
       Scheduler scheduler,
-      IntegrationFileSettings fileSettings) {
+      IntegrationFileSettings fileSettings,
+      boolean primaryCell) {
+    this.primaryCell = primaryCell;
     this.catalogue = catalogue;
     this.paymentSettings = paymentSettings;
     this.mailServer = mailServer;
@@ -222,6 +227,6 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
 
   @Override
   public boolean isLeader() {
-    return catalogue.status().leader() && restores.isReleased();
+    return primaryCell && catalogue.status().leader() && restores.isReleased();
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.setup;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.CLUSTER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -60,10 +61,12 @@ final class MailAndStripeProbe {
     String path = IntegrationSettingsEndpoints.PATH;
     return List.of(
         Route.postUnkeyed(path + "/mail/tests", CLUSTER, SECRET)
+            .routedTo(PRIMARY)
             .accepting(TestMail.class)
             .returning(200, Tried.class)
             .handle(each -> toResponse(sendTestMail(each))),
         Route.postUnkeyed(path + "/cards/tests", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(TestPayment.class)
             .returning(200, Tried.class)
             .handle(each -> toResponse(makeTestPayment(each))));

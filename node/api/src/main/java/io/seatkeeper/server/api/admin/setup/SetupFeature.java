@@ -45,7 +45,8 @@ public final class SetupFeature extends ApiFeature {
             context.restores(),
             context.stores(),
             context.scheduler(),
-            fileSettings);
+            fileSettings,
+            context.cells().directory().isPrimary());
     certificates = new CertificateRenewer(fileSettings.acme(), store, context.time());
     GoLiveEndpoint endpoint =
         new GoLiveEndpoint(

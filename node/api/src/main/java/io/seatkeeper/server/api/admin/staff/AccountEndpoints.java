@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.staff;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -58,10 +59,12 @@ final class AccountEndpoints {
   List<Route> routes() {
     return List.of(
         Route.get(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(KeyRole.values())
             .returning(200, StaffMember.class)
             .handle(this::read),
         Route.postUnkeyed(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(KeyRole.values())
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(AccountChange.class)

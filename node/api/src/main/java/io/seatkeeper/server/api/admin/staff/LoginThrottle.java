@@ -6,6 +6,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -26,7 +27,8 @@ public record LoginThrottle(
     PersonalDataStore personalData, TimeSource time, String workspace, String key) {
 
   public static final PersonalDataKind<LoginAttempts> KIND =
-      new PersonalDataKind<>("logins", LoginAttempts.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
+      new PersonalDataKind<>(
+          "logins", LoginAttempts.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.COPY);
 
   private static final Duration RETENTION = Duration.ofDays(365);
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.staff;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -45,11 +46,13 @@ final class PasswordEndpoints {
   List<Route> routes() {
     return List.of(
         Route.postUnkeyed("/admin/password", WORKSPACE, OPEN)
+            .routedTo(PRIMARY)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(NewPassword.class)
             .returning(200, ChangedAccount.class)
             .handle(this::setPassword),
         Route.postUnkeyed("/admin/password-resets", WORKSPACE, OPEN)
+            .routedTo(PRIMARY)
             .accepting(Person.class)
             .returning(204)
             .handle(this::requestReset));

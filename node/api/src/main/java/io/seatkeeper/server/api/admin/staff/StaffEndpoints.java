@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.staff;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
@@ -65,23 +66,30 @@ final class StaffEndpoints {
 
   List<Route> routes() {
     return List.of(
-        Route.get(PATH, WORKSPACE, SECRET).returning(200, StaffMembers.class).handle(this::list),
+        Route.get(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
+            .returning(200, StaffMembers.class)
+            .handle(this::list),
         Route.post(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(NewStaffMember.class)
             .returning(201, Invitation.class)
             .handle(this::invite),
         Route.put(ONE + "/role", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(StaffRole.class)
             .returning(204)
             .handle(this::setRole),
         Route.post(ONE + "/invitations", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(Reinvitation.class)
             .returning(201, Invitation.class)
             .handle(this::inviteAgain),
         Route.delete(ONE, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .with(ALLOWED_IN_QUARANTINE)
             .returning(204)
             .handle(this::remove));

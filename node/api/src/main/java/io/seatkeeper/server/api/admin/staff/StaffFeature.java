@@ -37,7 +37,9 @@ public final class StaffFeature extends ApiFeature {
             .routes());
     addRoutes(new PasswordEndpoints(store, login, emails, context.time(), guard).routes());
     addRoutes(new AccountEndpoints(store, login, emails, profiles, keys, context.time()).routes());
-    schedule(store::scheduleGrantSync);
+    if (context.cells().directory().isPrimary()) {
+      schedule(store::scheduleGrantSync);
+    }
   }
 
   public StaffLogin login() {

@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class StaffStore {
 
   public static final PersonalDataKind<StaffAccount> KIND =
-      new PersonalDataKind<>("staff", StaffAccount.class, BelongsTo.WORKSPACE, OnGoLive.COPY);
+      new PersonalDataKind<>(
+          "staff", StaffAccount.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.COPY);
 
   private static final long SYNC_MILLIS = 10_000;
 

@@ -13,6 +13,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 
 /**
@@ -27,6 +28,7 @@ public final class ChartDetailsStore {
           ChartDetails.class,
           ChartDetails.NONE,
           new DocumentOwner.Chart(),
+          Location.GLOBAL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.inventory.charts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -88,20 +90,23 @@ public final class ChartEndpoints {
 
   public List<Route> routes() {
     return List.of(
-        SeatListQuery.addTo(Route.post("/v1/charts/{chart}", WORKSPACE, SECRET))
+        SeatListQuery.addTo(Route.post("/v1/charts/{chart}", WORKSPACE, SECRET).routedTo(PRIMARY))
             .with(RETURNS_TOKEN)
             .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
             .returning(201, Chart.class)
             .handle(this::importChart),
-        SeatListQuery.addTo(Route.postUnkeyed("/v1/drawings/preview", WORKSPACE, SECRET))
+        SeatListQuery.addTo(
+                Route.postUnkeyed("/v1/drawings/preview", WORKSPACE, SECRET).routedTo(LOCAL))
             .acceptingUpload(Content.ANY_JSON, DrawingImporter.MAX_BYTES)
             .returning(200, Content.schema("DrawingPreview", ListSample.class))
             .handle(this::preview),
         Route.read("/v1/charts", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Charts.class)
             .handle(this::list),
         Route.read("/v1/charts/{chart}", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Chart.class)
             .handle(this::read),

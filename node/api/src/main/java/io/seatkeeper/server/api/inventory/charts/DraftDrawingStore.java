@@ -22,6 +22,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -46,6 +47,7 @@ public final class DraftDrawingStore {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.Chart(),
+          Location.CELL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.inventory.charts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.NODE;
@@ -63,20 +64,24 @@ public final class DrawingEndpoints {
             .returning(200, Content.ANY_JSON)
             .handle(_ -> Schema.RESPONSE),
         Route.read("/v1/drawings", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, DrawingItems.class)
             .handle(this::list),
         Route.read(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .integerQuery(VERSION)
             .returning(200, Content.schema("OwnDrawing"))
             .handle(this::read),
         Route.put(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .requiredHeader("If-Match")
             .acceptingUpload(Content.schema("OwnDrawing"), DraftDrawingReader.MAX_BYTES)
             .returning(200, SavedDrawing.class)
             .handle(this::save),
         Route.delete(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .requiredHeader("If-Match")
             .returning(204)
             .handle(this::delete));

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.inventory.charts;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.IndexPreservingVenueRevision;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chartchange.ChartChangeConflictFinder;
@@ -21,6 +22,9 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.cell.Binary;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
@@ -41,17 +45,20 @@ public final class EventChartUpdater {
   private static final int VERSIONS_SEARCHED = 8;
 
   private final ShardRouter shards;
+  private final CellCall<NewVersion, StoredVersion> store;
   private final CommandDispatcher dispatcher;
   private final SetupListener setupListener;
   private final ShardProvisioner provisioner;
 
   public EventChartUpdater(
-      ShardRouter shards, CommandDispatcher dispatcher, SetupListener setupListener) {
+      ShardRouter shards, CommandDispatcher dispatcher, SetupListener setupListener, Cells cells) {
     this.shards = shards;
     this.dispatcher = dispatcher;
     this.setupListener = setupListener;
     this.provisioner =
         new ShardProvisioner((shard, command) -> submit(shard, Request.unkeyed(command)));
+    this.store =
+        cells.define("store-chart", NewVersion.class, StoredVersion.class, this::storeChart);
   }
 
   /**
@@ -107,11 +114,24 @@ public final class EventChartUpdater {
         return known;
       }
     }
-    int stored = storeChart(metadata, VenueCodec.encode(renewed));
-    return new ChartView(metadata.workspace(), metadata.chart(), stored, renewed);
+    Binary content = Binary.of(VenueCodec.encode(renewed));
+    int stored =
+        store.onPrimary(new NewVersion(metadata.workspace(), metadata.chart(), content)).version;
+    ChartView derived = new ChartView(metadata.workspace(), metadata.chart(), stored, renewed);
+    // The next request must find it, even if this cell has not copied it yet.
+    provisioner.copyChart(shards.catalogue(), derived);
+    return derived;
   }
 
-  private int storeChart(EventMetadata metadata, byte[] bytes) throws InterruptedException {
+  @Json
+  record NewVersion(String workspace, String chart, Binary venue) {}
+
+  @Json
+  record StoredVersion(int version) {}
+
+  /** Only the primary cell numbers chart versions. A repeated call leaves an unused one. */
+  private StoredVersion storeChart(NewVersion chart) throws InterruptedException {
+    byte[] bytes = chart.venue.toBytes();
     long upload = ThreadLocalRandom.current().nextLong();
     int chunks = Math.ceilDiv(bytes.length, CHUNK_BYTES);
     for (int chunk = 0; ; chunk++) {
@@ -119,10 +139,10 @@ public final class EventChartUpdater {
       byte[] piece = Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + CHUNK_BYTES));
       StoreChartChunk command =
           new StoreChartChunk(
-              metadata.workspace(), metadata.chart(), upload, chunk, chunks, Bytes.copyOf(piece));
+              chart.workspace, chart.chart, upload, chunk, chunks, Bytes.copyOf(piece));
       Reply reply = submit(shards.catalogue(), Request.unkeyed(command));
       if (reply.outcome() instanceof ChartStored stored) {
-        return stored.version();
+        return new StoredVersion(stored.version());
       }
     }
   }

@@ -10,7 +10,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.auth.PagePublicApiKey;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -194,6 +196,9 @@ public final class EventDirectory implements AutoCloseable {
   /** A node lacks events of a shard that is new to it, or had no leader when it started. */
   private void requireCaughtUp(String group) {
     ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    if (Cell.ofPlacement(placed).isPresent()) {
+      throw Cells.inAnotherCell(group);
+    }
     Shard shard = placed == null ? null : shards.named(placed.shard());
     if (placed != null && (shard == null || !shard.hasCaughtUp())) {
       throw notCaughtUp();

@@ -7,10 +7,12 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.inventory.context.CommonRequests.EventObjects;
 import io.seatkeeper.server.api.inventory.context.CommonRequests.ObjectRef;
 import io.seatkeeper.server.api.inventory.context.CommonResponses.TakenObject;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The objects that a request names, grouped by event.
@@ -120,5 +122,18 @@ public record RequestedObjects(List<EventObjects> selections, boolean multiEvent
         drawn.label(),
         quantity,
         venue.categories().get(drawn.category()).key());
+  }
+
+  /**
+   * Routes a request by its first event. The engine requires the others to be in the same group.
+   */
+  public static <T extends Record> CellRouting homeOf(
+      Class<T> body, Function<T, List<EventObjects>> selections) {
+    return CellRouting.homeOf(
+        exchange ->
+            selections.apply(exchange.body(body)).stream()
+                .limit(1)
+                .map(EventObjects::event)
+                .toList());
   }
 }

@@ -4,13 +4,30 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.cell.HoldTokenOrigin;
+import java.security.SecureRandom;
 
 /**
  * Converts hold tokens to leases in a shard's own time. A token's deadline is in the catalogue's
  * elapsed time, but each shard's time advances independently, so the shard is given the remaining
  * duration.
  */
-public record TokenLeaseConverter(ShardRouter shards) {
+public record TokenLeaseConverter(ShardRouter shards, HoldTokenOrigin origin) {
+  /** Issues a token again, with a remaining lifetime. */
+  public HoldToken reissue(HoldTokenSigner signer, long token, long holdMillis, String buyer) {
+    return signer
+        .withOrigin(origin.stamp(holdMillis))
+        .reissue(token, nowMillis(), holdMillis, buyer);
+  }
+
+  public HoldToken issue(
+      HoldTokenSigner signer, SecureRandom random, long holdMillis, String buyer) {
+    return signer
+        .withOrigin(origin.stamp(holdMillis))
+        .issue(random, nowMillis(), holdMillis, buyer);
+  }
+
   /** The catalogue's elapsed time now, milliseconds. */
   public long nowMillis() {
     return shards.catalogue().logMillis();

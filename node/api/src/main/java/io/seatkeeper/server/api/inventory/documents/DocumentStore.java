@@ -22,6 +22,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class DocumentStore<T> {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.EventNumber(),
+          Location.CELL,
           OnGoLive.SKIP_ENDED_EVENTS,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

@@ -17,6 +17,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.network.Gzip;
 import java.io.ByteArrayInputStream;
@@ -47,6 +48,7 @@ public final class LaterSales {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.CUSTOM,
           Archiving.NEVER,

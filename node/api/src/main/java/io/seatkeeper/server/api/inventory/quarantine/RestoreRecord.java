@@ -9,6 +9,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 
 /**
@@ -32,6 +33,7 @@ public record RestoreRecord(
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.Cluster(),
+          Location.CELL,
           OnGoLive.SKIP,
           OnRestore.CUSTOM,
           Archiving.NEVER,

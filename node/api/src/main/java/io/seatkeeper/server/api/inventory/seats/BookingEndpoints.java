@@ -44,6 +44,9 @@ public final class BookingEndpoints {
             .returning(201, Booked.class)
             .handleOnLoop(this::book),
         Route.post("/v1/bookings", WORKSPACE, PUBLIC)
+            .routedTo(
+                RequestedObjects.homeOf(
+                    SeatRequests.BookAcross.class, SeatRequests.BookAcross::selections))
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)

@@ -55,6 +55,9 @@ public final class HoldEndpoints {
             .returning(201, Held.class)
             .handleOnLoop(this::hold),
         Route.post("/v1/holds", WORKSPACE, PUBLIC)
+            .routedTo(
+                RequestedObjects.homeOf(
+                    SeatRequests.HoldAcross.class, SeatRequests.HoldAcross::selections))
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)

@@ -17,13 +17,16 @@ import io.seatkeeper.server.api.inventory.context.HoldTokenState;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.Extended;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Extends a hold token by the same duration on every shard that knows it. The duration is capped by
@@ -45,6 +48,7 @@ public final class HoldExtensionEndpoint {
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/hold-tokens/{holdToken}/extensions", WORKSPACE, PUBLIC)
+            .routedTo(new CellRouting.Merged((_, responses) -> mergeExtensions(responses)))
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
@@ -132,5 +136,24 @@ public final class HoldExtensionEndpoint {
     Extended extended = new Extended(remaining, left, pay == Long.MAX_VALUE ? null : pay);
     ApiResponse document = ApiResponse.json(200, extended);
     return new ApiResponse(200, document.contentType(), document.body(), response.headers());
+  }
+
+  /** A buyer in an isolated cell can still extend the holds there. */
+  private static ApiResponse mergeExtensions(CellResponses responses) {
+    List<Extended> all =
+        responses
+            .ignoring(ProblemCode.HOLD_TOKEN_UNUSED)
+            .ignoring(Rejection.TOKEN_EXPIRED)
+            .ignoring(ProblemCode.CELL_UNAVAILABLE)
+            .parse(Extended.class);
+    return ApiResponse.json(
+        200,
+        new Extended(
+            all.stream().mapToLong(Extended::remainingMillis).min().orElseThrow(),
+            all.stream().mapToInt(Extended::extensionsLeft).min().orElseThrow(),
+            all.stream()
+                .flatMap(each -> Stream.ofNullable(each.payWithinMillis()))
+                .min(Long::compare)
+                .orElse(null)));
   }
 }

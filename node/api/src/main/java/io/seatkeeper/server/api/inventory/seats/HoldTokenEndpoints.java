@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.inventory.seats;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -24,7 +25,9 @@ import io.seatkeeper.server.api.inventory.seats.SeatResponses.HeldObject;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.NewToken;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.TokenState;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
@@ -63,16 +66,19 @@ public final class HoldTokenEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.postUnkeyed("/v1/hold-tokens", WORKSPACE, PUBLIC)
+            .routedTo(LOCAL)
             .allowing(BOX_OFFICE)
             .purchaseStep(Step.PREPARES)
             .accepting(SeatRequests.NewHoldToken.class)
             .returning(201, NewToken.class)
             .handleOnLoop(this::create),
         Route.read("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
+            .routedTo(new CellRouting.Merged((_, responses) -> mergeStates(responses)))
             .allowing(READER, BOX_OFFICE)
             .returning(200, TokenState.class)
             .handle(this::read),
         Route.delete("/v1/hold-tokens/{holdToken}", WORKSPACE, PUBLIC)
+            .routedTo(CellRouting.broadcast())
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)
@@ -112,8 +118,8 @@ public final class HoldTokenEndpoints {
     if (holdMillis > PublicKeyRestrictions.MAX_HOLD_MILLIS && !exchange.credential().secret()) {
       throw PublicKeyRestrictions.holdTooLong();
     }
-    long now = tokenLeaseConverter.nowMillis();
-    HoldToken token = exchange.credential().tokens().issue(random, now, holdMillis, buyer);
+    HoldToken token =
+        tokenLeaseConverter.issue(exchange.credential().tokens(), random, holdMillis, buyer);
     exchange.respond(ApiResponse.json(201, new NewToken(token.text(), holdMillis)));
   }
 
@@ -176,5 +182,20 @@ public final class HoldTokenEndpoints {
 
   private Request endTokenRequest(Shard shard, HoldToken token) {
     return Request.unkeyed(new EndToken(tokenLeaseConverter.toLease(shard, token)));
+  }
+
+  /** Cells with holds decide: the others know nothing of extensions. */
+  private static ApiResponse mergeStates(CellResponses responses) {
+    List<TokenState> holding =
+        responses.ignoring(Rejection.TOKEN_EXPIRED).parse(TokenState.class).stream()
+            .filter(state -> !state.objects().isEmpty())
+            .toList();
+    List<TokenState> deciding = holding.isEmpty() ? responses.parse(TokenState.class) : holding;
+    return ApiResponse.json(
+        200,
+        new TokenState(
+            deciding.stream().mapToLong(TokenState::remainingMillis).min().orElseThrow(),
+            deciding.stream().mapToInt(TokenState::extensionsLeft).min().orElseThrow(),
+            deciding.stream().flatMap(state -> state.objects().stream()).toList()));
   }
 }

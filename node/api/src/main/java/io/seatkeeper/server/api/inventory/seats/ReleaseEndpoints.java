@@ -39,6 +39,9 @@ public final class ReleaseEndpoints {
             .returning(200, Released.class)
             .handleOnLoop(this::release),
         Route.post("/v1/releases", WORKSPACE, PUBLIC)
+            .routedTo(
+                RequestedObjects.homeOf(
+                    SeatRequests.ReleaseAcross.class, SeatRequests.ReleaseAcross::selections))
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)

@@ -36,6 +36,10 @@ public final class StatusEndpoints {
             .returning(200, SeatResponses.StatusChanged.class)
             .handleOnLoop(this::changeStatus),
         Route.post("/v1/status-changes", WORKSPACE, SECRET)
+            .routedTo(
+                RequestedObjects.homeOf(
+                    SeatRequests.ChangeStatusAcross.class,
+                    SeatRequests.ChangeStatusAcross::selections))
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .replaying(Route.Replay.BY_ENDPOINT)

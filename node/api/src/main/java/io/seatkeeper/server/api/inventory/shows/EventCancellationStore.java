@@ -13,6 +13,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Instant;
@@ -32,6 +33,7 @@ public final class EventCancellationStore {
           CalledOff.class,
           UNREADABLE,
           new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.SKIP_ENDED_EVENTS,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

@@ -33,7 +33,8 @@ public final class EventDetailsFeature extends ApiFeature {
             cancellations,
             promoCodes,
             onlineSale,
-            profiles);
+            profiles,
+            context.cells());
     addRoutes(new PictureEndpoints(pictures).routes());
     addRoutes(profiles.routes());
     schedule(
@@ -42,7 +43,8 @@ public final class EventDetailsFeature extends ApiFeature {
                 context.orderIndex(),
                 context.dispatcher(),
                 context.time(),
-                kinds)
+                kinds,
+                context.cells())
             ::start);
     schedule(new SaleClosingTask(context.shards(), eventSchedule, context.time())::start);
   }

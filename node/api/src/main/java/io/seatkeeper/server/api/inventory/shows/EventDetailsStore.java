@@ -12,6 +12,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.time.Instant;
 
@@ -27,6 +28,7 @@ public final class EventDetailsStore {
           Show.class,
           Show.NONE,
           new DocumentOwner.EventKey(OnNewDate.CUSTOM, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.WITH_EVENT,

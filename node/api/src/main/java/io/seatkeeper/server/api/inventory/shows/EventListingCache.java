@@ -22,6 +22,7 @@ import io.seatkeeper.server.api.inventory.salesrules.TierAvailability;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.FurtherDate;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.EventListingSource;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class EventListingCache implements EventListingSource {
   private static final Logger LOG = LoggerFactory.getLogger(EventListingCache.class);
 
-  private static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
+  static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final int MAX_OTHER_DATES = 60;
 
@@ -56,6 +58,7 @@ public final class EventListingCache implements EventListingSource {
           .thenComparing(PublicEventListing::event);
 
   private final TimeSource time;
+  private final RemoteListings remote;
   private final EventDirectory events;
   private final EventDetailsStore store;
   private final EventSchedule schedule;
@@ -79,7 +82,8 @@ public final class EventListingCache implements EventListingSource {
       EventCancellationStore cancellations,
       PromoCodeStore codes,
       OnlineSaleGate onlineSale,
-      OrganiserProfileStore profiles) {
+      OrganiserProfileStore profiles,
+      Cells cells) {
     this.catalogue = catalogue;
     this.events = events;
     this.time = time;
@@ -91,6 +95,7 @@ public final class EventListingCache implements EventListingSource {
     this.codes = codes;
     this.onlineSale = onlineSale;
     this.profiles = profiles;
+    this.remote = new RemoteListings(cells, this, time);
   }
 
   @Override
@@ -106,6 +111,18 @@ public final class EventListingCache implements EventListingSource {
       cached = last;
     }
     return last;
+  }
+
+  @Override
+  public CompletionStage<List<PublicEventListing>> listingsOfAllCells() {
+    return listings().thenCombine(remote.fresh(), EventListingCache::merge);
+  }
+
+  private static List<PublicEventListing> merge(
+      List<PublicEventListing> local, List<PublicEventListing> others) {
+    return others.isEmpty()
+        ? local
+        : Stream.concat(local.stream(), others.stream()).sorted(NEXT_FIRST).toList();
   }
 
   private List<PublicEventListing> readAll() {
@@ -130,7 +147,7 @@ public final class EventListingCache implements EventListingSource {
   /** Returns the other listed dates of a show; may block. */
   public List<FurtherDate> otherDates(String event, String name) {
     List<FurtherDate> others = new ArrayList<>();
-    for (PublicEventListing show : listings().toCompletableFuture().join()) {
+    for (PublicEventListing show : merge(listings().toCompletableFuture().join(), remote.stale())) {
       Instant starts = show.starts();
       boolean toBeHad =
           show.sale() != PublicEventListing.Sale.CALLED_OFF
@@ -220,7 +237,7 @@ public final class EventListingCache implements EventListingSource {
         listed,
         Instant.ofEpochMilli(event.createdWallMillis()),
         lastModified(event, details, cancellation),
-        letterhead,
+        new PublicEventListing.Branding(letterhead.name(), letterhead.logo()),
         legal);
   }
 

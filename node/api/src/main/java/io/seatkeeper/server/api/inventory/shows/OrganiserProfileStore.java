@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.inventory.shows;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -19,6 +20,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.Letterhead;
@@ -36,6 +38,7 @@ public final class OrganiserProfileStore {
           Profile.class,
           Profile.NONE,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,
@@ -60,10 +63,12 @@ public final class OrganiserProfileStore {
   List<Route> routes() {
     return List.of(
         Route.read(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Profile.class)
             .handle(this::read),
         Route.put(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(Profile.class)
             .returning(200, Profile.class)
             .handle(this::set));

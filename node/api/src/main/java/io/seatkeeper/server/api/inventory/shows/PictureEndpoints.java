@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.inventory.shows;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
@@ -27,10 +29,12 @@ public final class PictureEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.postUnkeyed("/v1/pictures", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(Content.PICTURE, PictureStore.MAX_BYTES)
             .returning(201, StoredPicture.class)
             .handle(this::store),
         Route.read("/v1/pictures/{picture}", WORKSPACE, OPEN)
+            .routedTo(LOCAL)
             .returning(200, Content.binary("image/webp"))
             .handle(this::read));
   }

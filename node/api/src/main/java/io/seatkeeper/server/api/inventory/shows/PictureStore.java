@@ -16,6 +16,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -40,6 +41,7 @@ public final class PictureStore {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.IMMEDIATELY,
@@ -145,7 +147,7 @@ public final class PictureStore {
   }
 
   /** The names of a workspace's pictures that begin with a text. Reads no file. */
-  static Set<String> listNames(ShardView view, String workspace, String prefix) {
+  public static Set<String> listNames(ShardView view, String workspace, String prefix) {
     return Stream.concat(
             view.indexes().residentDocuments(workspace, KIND.prefix() + prefix).stream()
                 .map(document -> KIND.stripPrefix(document.name())),

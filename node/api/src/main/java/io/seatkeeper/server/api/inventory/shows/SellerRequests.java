@@ -8,6 +8,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ public final class SellerRequests {
           Seller.class,
           Seller.NONE,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

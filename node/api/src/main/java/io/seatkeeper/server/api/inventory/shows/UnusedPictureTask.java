@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.inventory.shows;
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.RemovePaper;
@@ -19,14 +20,18 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.index.DocumentProjection;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
@@ -44,6 +49,8 @@ final class UnusedPictureTask {
   private static final int BATCH = 16;
 
   private final Shard catalogue;
+  private final CellCall<Workspace, Pictures> usage;
+  private final Cells cells;
   private final CommandDispatcher dispatcher;
   private final TimeSource time;
   private final OrderIndex index;
@@ -54,7 +61,9 @@ final class UnusedPictureTask {
       OrderIndex index,
       CommandDispatcher dispatcher,
       TimeSource time,
-      DataKinds kinds) {
+      DataKinds kinds,
+      Cells cells) {
+    this.cells = cells;
     // The documents of deleted events are still JSON.
     this.binaryKinds =
         kinds.filter(kind -> kind.type() == Bytes.class && !kind.equals(DocumentStore.DELETED));
@@ -77,6 +86,12 @@ final class UnusedPictureTask {
                     "INSERT INTO posters VALUES (?, ?, ?)", id, document.workspace(), picture);
               }
             }));
+    this.usage =
+        cells.define(
+            "used-pictures",
+            Workspace.class,
+            Pictures.class,
+            workspace -> usedInCell(workspace.name));
   }
 
   ScheduledTask start(Scheduler scheduler) {
@@ -84,7 +99,7 @@ final class UnusedPictureTask {
   }
 
   private void run() throws InterruptedException {
-    if (catalogue.isLedHere()) {
+    if (catalogue.isLedHere() && cells.directory().isPrimary()) {
       for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
         removeUnused(workspace.workspace());
       }
@@ -94,11 +109,8 @@ final class UnusedPictureTask {
   private void removeUnused(String workspace) throws InterruptedException {
     long uploadedBefore = time.millis() - GRACE.toMillis();
     Set<String> stored = catalogue.read(view -> PictureStore.listNames(view, workspace, ""));
-    Set<String> used = stored.isEmpty() ? Set.of() : usedPictures(workspace);
-    // The details in a damaged archive may name any of them.
-    if (catalogue.damagedArchives() > 0) {
-      return;
-    }
+    Set<String> used = usedAmong(workspace, stored);
+
     List<String> candidates = stored.stream().filter(name -> !used.contains(name)).toList();
     for (List<String> batch : candidates.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       remove(
@@ -118,7 +130,12 @@ final class UnusedPictureTask {
       submit(new RemovePaper(workspace, picture.name(), picture.revision()));
     }
     // An event may have been saved with one of them since the search.
-    Set<String> usedNow = unused.isEmpty() ? Set.of() : usedPictures(workspace);
+    Set<String> usedNow =
+        usedAmong(
+            workspace,
+            unused.stream()
+                .map(picture -> PictureStore.KIND.stripPrefix(picture.name()))
+                .collect(Collectors.toSet()));
     for (StoredDocument picture : unused) {
       if (usedNow.contains(PictureStore.KIND.stripPrefix(picture.name()))) {
         submit(new StorePaper(workspace, picture.name(), 0, picture.bytes()));
@@ -126,7 +143,7 @@ final class UnusedPictureTask {
     }
   }
 
-  private Set<String> usedPictures(String workspace) {
+  private Pictures usedInCell(String workspace) {
     Set<String> used =
         new HashSet<>(
             index.query(
@@ -139,7 +156,32 @@ final class UnusedPictureTask {
         .filter(document -> binaryKinds.stream().noneMatch(kind -> kind.matches(document.name())))
         .flatMap(UnusedPictureTask::picturesIn)
         .forEach(used::add);
-    return used;
+    // The details in a damaged archive may name any of them.
+    return new Pictures(used, catalogue.damagedArchives() == 0);
+  }
+
+  @Json
+  record Workspace(String name) {}
+
+  @Json
+  record Pictures(Set<String> used, boolean complete) {}
+
+  /** All of them count as used unless every cell can tell. */
+  private Set<String> usedAmong(String workspace, Set<String> pictures)
+      throws InterruptedException {
+    if (pictures.isEmpty()) {
+      return pictures;
+    }
+    try {
+      List<Pictures> all = usage.onAll(new Workspace(workspace));
+      return pictures.stream()
+          .filter(
+              picture ->
+                  all.stream().anyMatch(cell -> !cell.complete || cell.used.contains(picture)))
+          .collect(Collectors.toSet());
+    } catch (ProblemException _) {
+      return pictures;
+    }
   }
 
   private static Stream<String> picturesIn(StoredDocument document) {

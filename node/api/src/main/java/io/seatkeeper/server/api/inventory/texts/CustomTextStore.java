@@ -15,6 +15,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -36,6 +37,7 @@ public final class CustomTextStore {
           OwnTexts.class,
           new OwnTexts(List.of()),
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.inventory.texts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -33,14 +34,19 @@ public final class TextEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.read("/v1/texts/{language}", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, PageTextItems.class)
             .handle(this::list),
         Route.put(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(Wording.class)
             .returning(200, PageText.class)
             .handle(this::setOverride),
-        Route.delete(PATH, WORKSPACE, SECRET).returning(204).handle(this::deleteOverride));
+        Route.delete(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
+            .returning(204)
+            .handle(this::deleteOverride));
   }
 
   private ApiResponse list(Exchange exchange) {

@@ -135,10 +135,8 @@ public final class QueueEndpoints {
     HoldToken first =
         entered.token() == token.lease().token()
             ? token
-            : exchange
-                .credential()
-                .tokens()
-                .reissue(entered.token(), tokenLeaseConverter.nowMillis(), left, buyer);
+            : tokenLeaseConverter.reissue(
+                exchange.credential().tokens(), entered.token(), left, buyer);
     return ApiResponse.json(
         201, LetIn.of(exchange.credential(), exchange.param("event"), first, left, time.millis()));
   }

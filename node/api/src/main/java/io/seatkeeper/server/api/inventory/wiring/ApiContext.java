@@ -4,17 +4,21 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.cell.HoldTokenOrigin;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.mail.ActiveMailServer;
@@ -35,6 +39,8 @@ import java.time.Duration;
  */
 public record ApiContext(
     ShardRouter shards,
+    Cells cells,
+    EventHomes homes,
     ReadModel readModel,
     OrderIndex orderIndex,
     PersonalDataStore personalData,
@@ -80,8 +86,11 @@ public record ApiContext(
             background.newShare("index"),
             scheduler.time());
     CommandDispatcher dispatcher = new CommandDispatcher(events, metrics, scheduler.time());
+    Cells cells = new Cells(shards, node.cells().orElse(null));
     return new ApiContext(
         shards,
+        cells,
+        new EventHomes(shards, cells, events),
         readModel,
         new OrderIndex(readModel, shards),
         new PersonalDataStore(node.personalData(), readModel, scheduler.time()),
@@ -96,7 +105,7 @@ public record ApiContext(
         new Restores(shards.catalogue()),
         dispatcher,
         new DocumentStores(shards.catalogue(), dispatcher),
-        new TokenLeaseConverter(shards),
+        new TokenLeaseConverter(shards, new HoldTokenOrigin(shards, scheduler.time())),
         proxies,
         origins,
         signedBuyers,
@@ -107,6 +116,12 @@ public record ApiContext(
 
   public TimeSource time() {
     return scheduler.time();
+  }
+
+  /** The cell that the stored data belongs to, also if it was restored to a standalone node. */
+  public int cellNumber() {
+    return (cells.isStandalone() ? catalogue().read(CellDirectory::readFrom) : cells.directory())
+        .self();
   }
 
   public Shard catalogue() {

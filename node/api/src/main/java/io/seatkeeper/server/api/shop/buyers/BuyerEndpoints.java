@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.buyers;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
@@ -25,6 +26,7 @@ import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.ProblemException;
@@ -110,19 +112,23 @@ public final class BuyerEndpoints {
             .returning(204)
             .handle(this::eraseBuyer),
         Route.postUnkeyed("/v1/people/search", WORKSPACE, SECRET)
+            .routedTo(CellRouting.merging(FoundBuyers.class, BuyerEndpoints::mergeMatches))
             .allowing(BOX_OFFICE)
             .accepting(Search.class)
             .returning(200, FoundBuyers.class)
             .handle(this::search),
         Route.post("/v1/people/removal", WORKSPACE, SECRET)
+            .routedTo(CellRouting.merging(Forgotten.class, Forgotten::sum))
             .accepting(Person.class)
             .returning(200, Forgotten.class)
             .handle(this::erasePerson),
         Route.get(RULE, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(BOX_OFFICE)
             .returning(200, KeepingRule.class)
             .handle(this::readRetentionRule),
         Route.put(RULE, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(KeepingRule.class)
             .returning(200, KeepingRule.class)
             .handle(this::setRetentionRule));
@@ -354,5 +360,11 @@ public final class BuyerEndpoints {
   /** Returns the end of a retention period in ISO 8601; null if it never ends. */
   static @Nullable String formatExpiry(long wallMillis) {
     return wallMillis == Long.MAX_VALUE ? null : Instant.ofEpochMilli(wallMillis).toString();
+  }
+
+  private static FoundBuyers mergeMatches(List<FoundBuyers> parts) {
+    List<KeptBuyer> all = parts.stream().flatMap(part -> part.items().stream()).toList();
+    boolean more = all.size() > MAX_FOUND || parts.stream().anyMatch(part -> part.more() != null);
+    return new FoundBuyers(all.stream().limit(MAX_FOUND).toList(), more ? true : null);
   }
 }

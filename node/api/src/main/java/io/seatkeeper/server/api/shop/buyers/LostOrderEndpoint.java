@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.ClientConnection;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -46,6 +47,7 @@ public final class LostOrderEndpoint {
 
   public Route route() {
     return Route.postUnkeyed("/v1/mails/orders", WORKSPACE, OPEN)
+        .routedTo(CellRouting.broadcast())
         .accepting(Person.class)
         .returning(204)
         .handle(this::requestLinks);

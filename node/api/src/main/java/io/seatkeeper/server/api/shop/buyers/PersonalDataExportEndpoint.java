@@ -14,7 +14,9 @@ import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.PersonsOrder;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
+import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
@@ -24,6 +26,9 @@ import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.personaldata.DataSubject;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -55,6 +60,7 @@ public final class PersonalDataExportEndpoint {
 
   public Route route() {
     return Route.postUnkeyed("/v1/people/copy", WORKSPACE, SECRET)
+        .routedTo(new CellRouting.Merged((_, responses) -> mergeExports(responses)))
         .accepting(Person.class)
         .returning(200, Content.schema("PersonCopy", PersonsOrder.class))
         .handle(this::export);
@@ -144,5 +150,14 @@ public final class PersonalDataExportEndpoint {
       made.add(new MadePayment(further.payment(), further.amount()));
     }
     return made;
+  }
+
+  private static ApiResponse mergeExports(CellResponses responses) {
+    JsonObject all = JsonObject.of("items", new JsonArray(), "orders", new JsonArray());
+    for (Buffer body : responses.requireAll()) {
+      JsonObject part = new JsonObject(body);
+      all.fieldNames().forEach(list -> all.getJsonArray(list).addAll(part.getJsonArray(list)));
+    }
+    return ApiResponse.json(200, all.toBuffer().getBytes());
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.changes;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -12,6 +13,7 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
@@ -53,18 +55,18 @@ final class ChangeEndpoints implements AutoCloseable {
   private static final long WRITE_TIMEOUT_SECONDS = 30;
 
   private final TimeSource time;
-  private final ChangeFeed feed;
+  private final MergedChangeFeed feed;
   private final EventDirectory events;
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  ChangeEndpoints(ChangeFeed feed, EventDirectory events, TimeSource time) {
+  ChangeEndpoints(MergedChangeFeed feed, EventDirectory events, TimeSource time) {
     this.feed = feed;
     this.events = events;
     this.time = time;
   }
 
-  private record FeedQuery(ChangeFilter filter, ChangeFeedCursor after, int limit) {}
+  private record FeedQuery(ChangeFilter filter, String after, int limit) {}
 
   private record FirstPage(FeedQuery query, ChangePage page) {}
 
@@ -78,12 +80,14 @@ final class ChangeEndpoints implements AutoCloseable {
   List<Route> routes() {
     return List.of(
         Route.read("/v1/changes", WORKSPACE, SECRET)
+            .routedTo(CellRouting.homeOfQueryOr(LOCAL))
             .allowing(READER, BOX_OFFICE)
             .query("after", "event", "types")
             .integerQuery("limit", "wait")
             .returning(200, ChangePage.class)
             .handleOnLoop(this::list),
         Route.read("/v1/changes/stream", WORKSPACE, SECRET)
+            .routedTo(CellRouting.homeOfQueryOr(LOCAL))
             .allowing(READER, BOX_OFFICE)
             .query("after", "event", "types")
             .header("Last-Event-ID")
@@ -91,7 +95,8 @@ final class ChangeEndpoints implements AutoCloseable {
             .handleOnLoop(this::stream));
   }
 
-  private FeedQuery parseQuery(Exchange exchange, @Nullable String after) {
+  private FeedQuery parseQuery(Exchange exchange, @Nullable String after)
+      throws InterruptedException {
     String types = exchange.query("types");
     ChangeTypeFilter wanted =
         ChangeTypeFilter.parse(
@@ -101,18 +106,7 @@ final class ChangeEndpoints implements AutoCloseable {
     if (event != null) {
       var _ = events.findIncludingDeleted(WorkspaceScope.of(exchange), event);
     }
-    ChangeFeedCursor cursor =
-        after == null
-            ? feed.startCursor()
-            : after.equals("now") ? feed.latestCursor() : ChangeFeedCursor.parse(after);
-    if (!feed.isValidCursor(cursor)) {
-      throw Problem.of(
-              ProblemCode.CURSOR_FOREIGN,
-              "The cursor belongs to another cluster, or predates a restore from backup. Read from"
-                  + " the start, without a cursor.")
-          .withField("after")
-          .toException();
-    }
+    String cursor = feed.resolveCursor(after);
     Set<String> keys = event == null ? Set.of() : Set.of(EventDirectory.keyOf(event));
     return new FeedQuery(
         new ChangeFilter(exchange.credential().workspace(), keys, wanted),
@@ -159,7 +153,7 @@ final class ChangeEndpoints implements AutoCloseable {
       time.sleep(atOnce ? Duration.ZERO : POLL_INTERVAL);
       atOnce = false;
       try {
-        page = feed.read(query.filter, ChangeFeedCursor.parse(page.cursor()), query.limit);
+        page = feed.read(query.filter, page.cursor(), query.limit);
       } catch (ShardException | ProblemException e) {
         LOG.debug("Could not read changes; will retry: {}", e.getMessage());
       }
@@ -181,7 +175,7 @@ final class ChangeEndpoints implements AutoCloseable {
                 EVENT_STREAM,
                 response -> {
                   awaitWrite(response.setChunked(true).write("retry: 1000\n\n"));
-                  ChangePage page = new ChangePage(List.of(), query.after.encode(), true);
+                  ChangePage page = new ChangePage(List.of(), query.after, true);
                   page = awaitChanges(query, page, HEARTBEAT_INTERVAL, response);
                   while (!response.closed() && exchange.isStillAuthenticated()) {
                     awaitWrite(response.write(toServerSentEvents(page)));

@@ -16,15 +16,21 @@ public final class ChangesFeature extends ApiFeature {
             context.readModel(),
             new DocumentChangeSource.FeedDocuments(context.catalogue(), context.events()),
             new ChangeMapper(context.archive(), context.auditLog()));
-    ChangeEndpoints changes = new ChangeEndpoints(feed, context.events(), context.time());
+    ChangeEndpoints changes =
+        new ChangeEndpoints(
+            new MergedChangeFeed(context.cells(), feed), context.events(), context.time());
     onClose(changes::close);
     addRoutes(changes.routes());
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
     WebhookStore store =
-        new WebhookStore(context.catalogue(), context.stores(), context.time(), webhookClient);
+        new WebhookStore(
+            context.catalogue(), context.stores(), context.time(), webhookClient, context.cells());
     webhooks = new WebhookEndpoints(store, feed, webhookUrlPolicy, context.time());
     addRoutes(webhooks.routes());
+    if (!context.cells().directory().isPrimary()) {
+      context.dispatcher().addListener((_, command) -> webhooks.beforeCopy(command));
+    }
     WebhookDispatcher dispatcher =
         new WebhookDispatcher(
             store,

@@ -1,9 +1,13 @@
 package io.seatkeeper.server.api.shop.changes;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -21,6 +25,7 @@ import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
 import io.seatkeeper.server.api.shop.changes.WebhookStore.PreviousSecret;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
@@ -30,12 +35,14 @@ import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Endpoints that create, read, test and delete webhooks, and rotate their secrets. */
 final class WebhookEndpoints {
@@ -63,18 +70,25 @@ final class WebhookEndpoints {
   List<Route> routes() {
     return List.of(
         Route.read("/v1/webhooks", WORKSPACE, SECRET)
+            .routedTo(CellRouting.merging(WebhookList.class, WebhookEndpoints::mergeLists))
             .returning(200, WebhookList.class)
             .handle(this::list),
         Route.put(WEBHOOK_PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(NewWebhook.class)
             .returning(200, Webhook.class)
             .handle(this::set),
-        Route.delete(WEBHOOK_PATH, WORKSPACE, SECRET).returning(204).handle(this::remove),
+        Route.delete(WEBHOOK_PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
+            .returning(204)
+            .handle(this::remove),
         Route.post(WEBHOOK_PATH + "/secret-rotations", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(SecretRotation.class)
             .returning(200, RotatedSecret.class)
             .handle(this::rotateSecret),
         Route.postUnkeyed(WEBHOOK_PATH + "/deliveries", WORKSPACE, SECRET)
+            .routedTo(new CellRouting.Conditional(WebhookEndpoints::routeDelivery))
             .replaying(Route.Replay.CACHED)
             .accepting(Redelivery.class)
             .returning(200, Delivery.class)
@@ -264,5 +278,59 @@ final class WebhookEndpoints {
         parcel.fault(),
         Instant.ofEpochMilli(parcel.triedMillis()).toString(),
         waits ? Instant.ofEpochMilli(parcel.nextMillis()).toString() : null);
+  }
+
+  /**
+   * Each cell delivers its own changes, so its progress starts and ends with its copy of a webhook.
+   */
+  @Nullable Refused beforeCopy(Command command) throws InterruptedException {
+    if (command instanceof PaperCommand document
+        && WebhookStore.WEBHOOKS.matches(document.name())) {
+      String name = WebhookStore.WEBHOOKS.stripPrefix(document.name());
+      Versioned<Hook> before = store.hooks.get(document.workspace(), name);
+      if (command instanceof RemovePaper) {
+        store.progress.delete(document.workspace(), name);
+      } else if (before.revision() == 0) {
+        resetProgress(document.workspace(), name);
+      } else {
+        store.updateProgress(before, WebhookProgress::withoutThrottle);
+      }
+    }
+    return null;
+  }
+
+  private static WebhookList mergeLists(List<WebhookList> lists) {
+    return new WebhookList(
+        lists.getFirst().items().stream()
+            .map(
+                hook ->
+                    new Webhook(
+                        hook.name(),
+                        hook.url(),
+                        hook.types(),
+                        hook.events(),
+                        hook.paused(),
+                        hook.secret(),
+                        hook.previousSecretExpiresAt(),
+                        lists.stream()
+                            .flatMap(list -> list.items().stream())
+                            .filter(each -> each.name().equals(hook.name()))
+                            .flatMap(each -> each.deliveries().stream())
+                            .sorted(
+                                Comparator.comparing(
+                                        (Delivery each) -> Instant.parse(each.change().timestamp()))
+                                    .reversed())
+                            .toList()))
+            .toList());
+  }
+
+  /** Only the cell that has a delivery repeats it. A test is sent once. */
+  private static CellRouting routeDelivery(Exchange exchange) {
+    return exchange.body(Redelivery.class).change() == null
+        ? CellRouting.Fixed.PRIMARY
+        : new CellRouting.Merged(
+            (_, responses) ->
+                ApiResponse.json(
+                    200, responses.parseOnly(Delivery.class, ProblemCode.WEBHOOK_UNKNOWN)));
   }
 }

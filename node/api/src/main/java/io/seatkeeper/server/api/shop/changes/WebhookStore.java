@@ -12,12 +12,16 @@ import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.webhook.WebhookClient;
@@ -40,6 +44,7 @@ public final class WebhookStore {
           Hook.class,
           Hook.NONE,
           new DocumentOwner.Workspace(),
+          Location.GLOBAL,
           OnGoLive.CUSTOM,
           OnRestore.CUSTOM,
           Archiving.NEVER,
@@ -51,12 +56,14 @@ public final class WebhookStore {
           WebhookProgress.class,
           WebhookProgress.NONE,
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP,
           OnRestore.ROLL_BACK,
           Archiving.NEVER,
           QuotaClass.ESSENTIAL);
 
   private final TimeSource time;
+  private final CellCall<Pause, Empty> pause;
   private final Shard catalogue;
   private final WebhookClient webhookClient;
   final DocumentStore<Hook> hooks;
@@ -89,12 +96,17 @@ public final class WebhookStore {
   record PreviousSecret(String salt, long untilMillis) {}
 
   WebhookStore(
-      Shard catalogue, DocumentStores stores, TimeSource time, WebhookClient webhookClient) {
+      Shard catalogue,
+      DocumentStores stores,
+      TimeSource time,
+      WebhookClient webhookClient,
+      Cells cells) {
     this.catalogue = catalogue;
     this.time = time;
     this.webhookClient = webhookClient;
     this.hooks = stores.of(WEBHOOKS);
     this.progress = stores.of(DELIVERIES);
+    this.pause = cells.define("pause-webhook", Pause.class, Empty.class, this::pauseUnlessChanged);
   }
 
   /** Derived from the workspace's secret, so that no further secret has to be stored. */
@@ -114,12 +126,24 @@ public final class WebhookStore {
 
   /** Pauses a webhook, unless somebody has changed it since it was read. */
   void pause(Versioned<Hook> kept) throws InterruptedException {
+    var _ = pause.onPrimary(new Pause(kept.workspace(), kept.name(), kept.record()));
+  }
+
+  @io.avaje.jsonb.Json
+  record Pause(String workspace, String name, Hook hook) {}
+
+  private Empty pauseUnlessChanged(Pause request) throws InterruptedException {
+    Versioned<Hook> kept = hooks.get(request.workspace, request.name);
     Hook hook = kept.record();
+    if (!hook.equals(request.hook)) {
+      return new Empty();
+    }
     Hook paused = new Hook(hook.url, hook.types, hook.events, true, hook.salt, hook.previous);
     var _ =
         OrderOperations.tryRun(
             () -> hooks.store(kept.workspace(), kept.name(), kept.revision(), paused),
             Rejection.PAPER_CHANGED);
+    return new Empty();
   }
 
   Parcel attemptDelivery(Hook hook, WebhookSecret secret, Parcel parcel)

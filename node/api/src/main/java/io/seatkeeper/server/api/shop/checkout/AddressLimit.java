@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
 public final class AddressLimit {
 
   public static final PersonalDataKind<Purchase> KIND =
-      new PersonalDataKind<>("purchase", Purchase.class, BelongsTo.ORDER, OnGoLive.SKIP_SALES);
+      new PersonalDataKind<>(
+          "purchase", Purchase.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
 
   private static final String REMOVED = "removed/";
 

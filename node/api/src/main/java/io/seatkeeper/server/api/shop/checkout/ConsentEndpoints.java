@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.inventory.export.StreamedRows;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.XlsxTable;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.route.Content;
@@ -41,6 +42,7 @@ final class ConsentEndpoints {
             .handleOnLoop(
                 exchange -> export(exchange, () -> new XlsxTable("Consents", ZoneId.of("UTC")))),
         Route.post(PATH + "/withdrawals", WORKSPACE, SECRET)
+            .routedTo(CellRouting.merging(Forgotten.class, Forgotten::sum))
             .allowing(KeyRole.BOX_OFFICE)
             .accepting(Person.class)
             .returning(200, Forgotten.class)

@@ -17,6 +17,7 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -39,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class MarketingConsents {
 
   public static final PersonalDataKind<Consent> KIND =
-      new PersonalDataKind<>("consent", Consent.class, BelongsTo.WORKSPACE, OnGoLive.SKIP_SALES);
+      new PersonalDataKind<>(
+          "consent", Consent.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.SKIP_SALES);
 
   private static final String PENDING = "pending/";
   private static final String GIVEN = "given/";

@@ -15,6 +15,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.GreetingName;
@@ -36,6 +37,7 @@ public final class EventMessages {
           Stored.class,
           new Stored(List.of()),
           new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.ROLL_BACK,
           Archiving.WITH_EVENT,

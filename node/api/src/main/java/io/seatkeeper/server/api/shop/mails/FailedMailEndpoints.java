@@ -5,6 +5,7 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -45,10 +46,21 @@ final class FailedMailEndpoints {
   List<Route> routes() {
     return List.of(
         Route.get(PATH, WORKSPACE, SECRET)
+            .routedTo(
+                CellRouting.merging(
+                    FailedMailList.class,
+                    lists ->
+                        newestFirst(
+                            lists.stream().flatMap(list -> list.items().stream()),
+                            lists.stream().mapToInt(FailedMailList::total).sum())))
             .allowing(BOX_OFFICE)
             .returning(200, FailedMailList.class)
             .handle(this::list),
         Route.post(PATH + "/retries", WORKSPACE, SECRET)
+            .routedTo(
+                CellRouting.merging(
+                    WrittenTo.class,
+                    parts -> new WrittenTo(parts.stream().mapToInt(WrittenTo::buyers).sum())))
             .allowing(BOX_OFFICE)
             .accepting(MailRetry.class)
             .returning(200, WrittenTo.class)
@@ -74,12 +86,21 @@ final class FailedMailEndpoints {
           new FailedMail(
               queued == null ? "" : queued.event(), "", failure.mail(), failure.result()));
     }
-    all.sort(Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at())).reversed());
+
     int total =
         Math.max(all.size(), (int) personalData.index().failedMailCount(workspace) + others.size());
-    FailedMailList list =
-        new FailedMailList(all.subList(0, Math.min(all.size(), MAX_LISTED)), total);
-    return ApiResponse.json(200, list);
+    return ApiResponse.json(200, newestFirst(all.stream(), total));
+  }
+
+  private static FailedMailList newestFirst(Stream<FailedMail> mails, int total) {
+    return new FailedMailList(
+        mails
+            .sorted(
+                Comparator.comparing((FailedMail each) -> Instant.parse(each.mail().at()))
+                    .reversed())
+            .limit(MAX_LISTED)
+            .toList(),
+        total);
   }
 
   private ApiResponse retry(Exchange exchange) throws InterruptedException {

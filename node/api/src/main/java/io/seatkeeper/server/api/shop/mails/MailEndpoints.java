@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.mails;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
@@ -58,10 +59,12 @@ public final class MailEndpoints {
             .returning(200, WrittenTo.class)
             .handle(this::mailAllBuyers),
         Route.get(REMINDER, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, MailRule.class)
             .handle(this::readReminder),
         Route.put(REMINDER, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(Reminder.class)
             .returning(200, MailRule.class)
             .handle(this::setReminder),

@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.RequestKey;
@@ -12,6 +13,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
@@ -25,7 +27,10 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Ticket;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
@@ -36,13 +41,22 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for a basket that spans several events, for shops that process payments themselves. */
 final class BasketEndpoints {
   private static final String BASKET_PATH = "/v1/baskets/{basket}";
 
+  /** Only one cell has the basket, so its response is complete. */
+  private static final CellRouting CELL_OF_BASKET =
+      new CellRouting.Merged(
+          (_, responses) ->
+              ApiResponse.json(200, responses.parseOnly(Basket.class, ProblemCode.BASKET_UNKNOWN)));
+
   private final ShardRouter shards;
+  private final CellCall<Lookup, EventKeys> lookup;
+  private final EventHomes homes;
   private final EventDirectory events;
   private final BasketService baskets;
   private final BasketOperations operations;
@@ -53,12 +67,16 @@ final class BasketEndpoints {
       EventDirectory events,
       BasketService baskets,
       BasketOperations operations,
-      OrderOpener opener) {
+      OrderOpener opener,
+      Cells cells,
+      EventHomes homes) {
+    this.homes = homes;
     this.shards = shards;
     this.events = events;
     this.baskets = baskets;
     this.operations = operations;
     this.opener = opener;
+    this.lookup = cells.define("basket-events", Lookup.class, EventKeys.class, this::findEvents);
   }
 
   @FunctionalInterface
@@ -72,12 +90,14 @@ final class BasketEndpoints {
   List<Route> routes() {
     return List.of(
         Route.post("/v1/baskets", WORKSPACE, SECRET)
+            .routedTo((CellRouting.Chosen) this::chooseCell)
             .allowing(BOX_OFFICE)
             .replaying(Route.Replay.BY_ENDPOINT)
             .accepting(NewBasket.class)
             .returning(201, Basket.class)
             .handle(this::open),
         Route.get(BASKET_PATH, WORKSPACE, SECRET)
+            .routedTo(CELL_OF_BASKET)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Basket.class)
             .handle(
@@ -102,6 +122,7 @@ final class BasketEndpoints {
 
   private <T extends Record> Route stepRoute(String name, Class<T> type, Step<T> step) {
     return Route.post(BASKET_PATH + "/" + name, WORKSPACE, SECRET)
+        .routedTo(CELL_OF_BASKET)
         .allowing(BOX_OFFICE)
         .accepting(type)
         .returning(200, Basket.class)
@@ -135,7 +156,7 @@ final class BasketEndpoints {
     NewBasket body = exchange.body(NewBasket.class);
     HoldToken token = exchange.verifyHoldToken(body.holdToken());
     String workspace = exchange.credential().workspace();
-    String basket = BasketService.deriveName(exchange.keys().requestKey("", token));
+    String basket = nameInThisCell(BasketService.deriveName(exchange.keys().requestKey("", token)));
     ShopNote note = OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), basket);
     baskets.catchUp();
     Collection<Part> parts = splitByGroup(exchange, body.items(), token);
@@ -221,5 +242,49 @@ final class BasketEndpoints {
             orders.stream().mapToLong(Order::remainingMillis).min().orElse(0),
             orders.stream().mapToLong(Order::refundDue).sum(),
             orders));
+  }
+
+  @Json
+  record Lookup(String workspace, String basket, long token) {}
+
+  @Json
+  record EventKeys(List<String> keys) {}
+
+  /** A basket stays in one cell. A retry goes to the cell that has its orders. */
+  private int chooseCell(Exchange exchange) throws InterruptedException {
+    NewBasket body = exchange.body(NewBasket.class);
+    List<BasketTicket> items = body.items();
+    if (items != null) {
+      return homes.findCommon(items.stream().map(BasketTicket::event).toList());
+    }
+    HoldToken token = exchange.verifyHoldToken(body.holdToken());
+    String basket = BasketService.deriveName(exchange.keys().requestKey("", token));
+    return homes.findCommon(
+        lookup
+            .onAll(new Lookup(exchange.credential().workspace(), basket, token.lease().token()))
+            .stream()
+            .flatMap(found -> found.keys.stream())
+            .toList());
+  }
+
+  private EventKeys findEvents(Lookup request) {
+    baskets.catchUp();
+    Stream<String> held =
+        HoldTokenState.readAll(shards, request.token, null).stream()
+            .flatMap(state -> state.held().stream())
+            .map(hold -> hold.event());
+    return new EventKeys(
+        Stream.concat(
+                baskets.findOrders(request.workspace, nameInThisCell(request.basket)).stream()
+                    .map(each -> each.event().key()),
+                held)
+            .toList());
+  }
+
+  /** An idempotency key that is reused in another cell must not give two baskets one name. */
+  private String nameInThisCell(String basket) {
+    RequestKey seed = BasketService.referenceSeed(basket);
+    return BasketService.deriveName(
+        new RequestKey(seed.identityHigh(), seed.identityLow() ^ shards.cells().self(), 0, 0));
   }
 }

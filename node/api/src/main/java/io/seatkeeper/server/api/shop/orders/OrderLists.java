@@ -83,6 +83,7 @@ public final class OrderLists {
             .returning(200, OrderPage.class)
             .handle(this::list),
         Route.read("/v1/refunds-due", WORKSPACE, SECRET)
+            .routedTo(OrderPages.merging())
             .allowing(READER, BOX_OFFICE)
             .query("after")
             .integerQuery("limit")
@@ -182,8 +183,9 @@ public final class OrderLists {
     List<String> places = found.keySet().stream().limit(limit).toList();
     List<Order> items = found.values().stream().limit(limit).toList();
     String next = found.size() > limit ? places.getLast() : null;
-    return ApiResponse.json(
-        200,
+    return OrderPages.toResponse(
+        exchange,
+        places,
         new OrderPage(
             items,
             next,

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.replication.Shard;
@@ -11,15 +12,25 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.cell.CellResponses;
+import io.seatkeeper.server.cell.MergedPage;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,8 +98,9 @@ final class OrderPages {
                         true,
                         exchange.buyersOrigin()))
             .toList();
-    return ApiResponse.json(
-        200,
+    return toResponse(
+        exchange,
+        List.copyOf(page.keySet()),
         new OrderPage(
             items,
             next,
@@ -113,5 +125,38 @@ final class OrderPages {
             .filter(buyer -> !buyer.name().isEmpty())
             .toList();
     return names.isEmpty() ? null : names;
+  }
+
+  /** One cell's page, with the sort key of each order. */
+  @Json
+  record Part(List<String> positions, OrderPage page) {}
+
+  static ApiResponse toResponse(Exchange exchange, List<String> positions, OrderPage page) {
+    return exchange.header(CellResponses.PART_HEADER) == null
+        ? ApiResponse.json(200, page)
+        : ApiResponse.json(200, new Part(positions, page));
+  }
+
+  static CellRouting merging() {
+    return new CellRouting.Merged(
+        (exchange, responses) -> merge(responses, OrderLists.parseLimit(exchange)));
+  }
+
+  static ApiResponse merge(CellResponses responses, int limit) {
+    Map<String, Order> orders = new HashMap<>();
+    List<String> ends = new ArrayList<>();
+    List<BuyerName> names = new ArrayList<>();
+    for (Part part : responses.parse(Part.class)) {
+      for (int at = 0; at < part.positions.size(); at++) {
+        orders.put(part.positions.get(at), part.page.items().get(at));
+      }
+      Optional.ofNullable(part.page.next()).ifPresent(ends::add);
+      Optional.ofNullable(part.page.names()).ifPresent(names::addAll);
+    }
+    MergedPage<String, Order> page = MergedPage.of(orders, ends, Comparator.naturalOrder(), limit);
+    Set<String> listed = page.items().stream().map(Order::order).collect(Collectors.toSet());
+    names.removeIf(name -> !listed.contains(name.order()));
+    return ApiResponse.json(
+        200, new OrderPage(page.items(), page.next(), names.isEmpty() ? null : names));
   }
 }

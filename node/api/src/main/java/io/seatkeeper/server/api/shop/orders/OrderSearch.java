@@ -19,6 +19,7 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.OrderPage;
 import io.seatkeeper.server.api.shop.orders.OrderPages.Row;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
@@ -108,12 +109,18 @@ public final class OrderSearch implements OrderProjection {
   List<Route> routes() {
     return List.of(
         Route.read("/v1/orders", WORKSPACE, SECRET)
+            .routedTo(CellRouting.homeOfQueryOr(OrderPages.merging()))
             .allowing(READER, BOX_OFFICE)
             .query("event", "state", "reference", "metadata", "changedSince", "after")
             .integerQuery("limit")
             .returning(200, OrderPage.class)
             .handle(this::list),
         Route.read("/v1/orders/{order}", WORKSPACE, SECRET)
+            .routedTo(
+                new CellRouting.Merged(
+                    (_, responses) ->
+                        OrderPages.merge(
+                            responses.ignoring(Rejection.ORDER_UNKNOWN), Integer.MAX_VALUE)))
             .allowing(READER, BOX_OFFICE)
             .returning(200, OrderPage.class)
             .handle(this::findByReference));

@@ -27,7 +27,7 @@ public final class OrdersFeature extends ApiFeature {
     orders =
         new OrderService(
             context.shards(), context.events(), context.archive(), context.dispatcher());
-    paymentOrders = new PaymentOrderAdapter(orders, context.restores());
+    paymentOrders = new PaymentOrderAdapter(orders, context.restores(), context.homes());
     ProviderPollTrigger trigger =
         new ProviderPollTrigger(
             () -> context.catalogue().status().leader() && context.restores().isReleased(),
@@ -50,7 +50,9 @@ public final class OrdersFeature extends ApiFeature {
                 context.events(),
                 new BasketService(context.shards(), orders),
                 new BasketOperations(orders, operations),
-                opener)
+                opener,
+                context.cells(),
+                context.homes())
             .routes());
     OrderPages pages =
         new OrderPages(

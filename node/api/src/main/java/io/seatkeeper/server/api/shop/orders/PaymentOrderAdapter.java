@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.orders;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
@@ -14,7 +15,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the payment state machine access to orders. */
-record PaymentOrderAdapter(OrderService orders, Restores restores) implements PaymentOrderAccess {
+record PaymentOrderAdapter(OrderService orders, Restores restores, EventHomes homes)
+    implements PaymentOrderAccess {
+  @Override
+  public boolean isInAnotherCell(OrderName name) {
+    return homes.isInAnotherCell(name.event());
+  }
+
   @Override
   public @Nullable OrderContext find(OrderName name) {
     return findForPayment(() -> orders.find(WorkspaceScope.any(), name.event(), name.reference()));

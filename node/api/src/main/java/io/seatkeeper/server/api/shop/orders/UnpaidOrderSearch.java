@@ -121,6 +121,7 @@ public final class UnpaidOrderSearch implements OrderProjection {
 
   Route route() {
     return Route.read("/v1/payments-due", WORKSPACE, SECRET)
+        .routedTo(OrderPages.merging())
         .allowing(READER, BOX_OFFICE)
         .query("search", "after")
         .integerQuery("limit")

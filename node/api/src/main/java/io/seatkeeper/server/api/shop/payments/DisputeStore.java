@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.shop.payments.DisputeBodies.DisputedPayment;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.Disputes;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.KeptDispute;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -27,6 +28,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.OrderName;
@@ -56,6 +58,7 @@ public final class DisputeStore implements DisputeSink {
           KeptDispute.class,
           KeptDispute.NONE,
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.KEEP_LATEST,
           Archiving.NEVER,
@@ -93,6 +96,15 @@ public final class DisputeStore implements DisputeSink {
 
   public Route route() {
     return Route.read("/v1/disputes", WORKSPACE, SECRET)
+        .routedTo(
+            CellRouting.merging(
+                Disputes.class,
+                lists ->
+                    new Disputes(
+                        lists.stream()
+                            .flatMap(list -> list.items().stream())
+                            .sorted(URGENT_FIRST)
+                            .toList())))
         .allowing(READER, BOX_OFFICE)
         .returning(200, Disputes.class)
         .handle(this::list);

@@ -21,6 +21,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
@@ -45,6 +46,7 @@ public final class PaymentMethods {
           Ways.class,
           Ways.NONE,
           new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.WITH_EVENT,

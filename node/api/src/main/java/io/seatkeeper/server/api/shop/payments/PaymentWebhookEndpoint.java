@@ -4,6 +4,7 @@ import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
@@ -15,6 +16,7 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.route.RequestBody;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -32,6 +34,7 @@ public final class PaymentWebhookEndpoint {
 
   public Route route() {
     return Route.postUnkeyed("/v1/payments/webhook", WORKSPACE, OPEN)
+        .routedTo(CellRouting.merging(Received.class, List::getFirst))
         .purchaseStep(Step.REPORTS)
         .accepting(
             new Content.Inline(

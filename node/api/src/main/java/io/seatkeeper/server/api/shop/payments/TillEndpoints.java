@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.payments;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
@@ -59,29 +60,34 @@ public final class TillEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.read(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Tills.class)
             .handle(this::list),
         listPage("/v1/open-tills", true),
         listPage("/v1/closed-tills", false),
         Route.post(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(BOX_OFFICE)
             .accepting(NewTill.class)
             .returning(201, Till.class)
             .handle(this::open),
         Route.post(PATH + "/{till}/payments", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .accepting(TillPayment.class)
             .returning(200, Order.class)
             .handle(this::pay),
         Route.post(PATH + "/{till}/refunds", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .accepting(TillRefund.class)
             .returning(200, Order.class)
             .handle(this::refund),
         Route.post(PATH + "/{till}/closing", WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(BOX_OFFICE)
             .accepting(TillClosing.class)
             .returning(200, Till.class)
@@ -90,6 +96,7 @@ public final class TillEndpoints {
 
   private Route listPage(String path, boolean open) {
     return Route.read(path, WORKSPACE, SECRET)
+        .routedTo(PRIMARY)
         .allowing(READER, BOX_OFFICE)
         .query("after")
         .integerQuery("limit")

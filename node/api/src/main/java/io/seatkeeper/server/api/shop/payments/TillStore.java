@@ -25,6 +25,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.Problem;
@@ -47,6 +48,7 @@ public final class TillStore {
           KeptTill.class,
           KeptTill.NONE,
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP_TILLS,
           OnRestore.KEEP_LATEST,
           Archiving.NEVER,
@@ -58,6 +60,7 @@ public final class TillStore {
           Collected.class,
           Collected.NONE,
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP_TILLS,
           OnRestore.KEEP_LATEST,
           Archiving.NEVER,

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.receipts;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
@@ -14,6 +15,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.Comparator;
@@ -40,6 +42,7 @@ public final class ReceiptNumbers {
           Series.class,
           new Series(0),
           new DocumentOwner.EventNumber(),
+          Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.CUSTOM,
           Archiving.NEVER,
@@ -51,12 +54,14 @@ public final class ReceiptNumbers {
           Series.class,
           new Series(0),
           new DocumentOwner.Workspace(),
+          Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.KEEP_LATEST,
           Archiving.NEVER,
           QuotaClass.NORMAL);
 
   private final EventArchive archive;
+  private final int cell;
   private final DocumentStore<Series> pinned;
   private final DocumentStore<Series> prefixes;
   private final DocumentStore<CheckoutSettings> settings;
@@ -66,7 +71,8 @@ public final class ReceiptNumbers {
   @io.avaje.jsonb.Json
   record Series(int series) {}
 
-  ReceiptNumbers(EventArchive archive, DocumentStores stores) {
+  ReceiptNumbers(EventArchive archive, DocumentStores stores, int cell) {
+    this.cell = cell;
     this.archive = archive;
     this.pinned = stores.of(SERIES);
     this.prefixes = stores.of(PREFIXES);
@@ -85,7 +91,7 @@ public final class ReceiptNumbers {
       String name = event + "." + series;
       beginning =
           prefixes.get(order.workspace(), name).revision() != 0 || usesShortNumbers(order, event)
-              ? "E" + assignShortPrefix(order.workspace(), name) + "/"
+              ? cellPrefix() + "E" + assignShortPrefix(order.workspace(), name) + "/"
               : event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
       prefixCache.put(order.event(), beginning);
     }
@@ -169,5 +175,10 @@ public final class ReceiptNumbers {
 
   static String correctionNumber(String first, int count) {
     return first + "-" + count;
+  }
+
+  /** Each cell counts its own events, so that it issues receipts while it is isolated. */
+  private String cellPrefix() {
+    return cell == Cell.PRIMARY ? "" : "C" + cell;
   }
 }

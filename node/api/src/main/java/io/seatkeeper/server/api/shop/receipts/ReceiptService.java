@@ -48,7 +48,8 @@ public final class ReceiptService {
       Restores restores,
       DocumentStores stores,
       ReceiptWordingArchive receiptWordingArchive,
-      TaxStore taxes) {
+      TaxStore taxes,
+      int cell) {
     this.personalData = personalData;
     this.archive = archive;
     this.receiptWordingArchive = receiptWordingArchive;
@@ -56,7 +57,7 @@ public final class ReceiptService {
     this.history = new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED);
     this.rates = new TaxRateIndex(orderIndex, taxes.documents());
     this.recipients = new ReceiptRecipientStore(personalData);
-    this.numbers = new ReceiptNumbers(archive, stores);
+    this.numbers = new ReceiptNumbers(archive, stores, cell);
   }
 
   PaidOrderHistory orderHistory() {

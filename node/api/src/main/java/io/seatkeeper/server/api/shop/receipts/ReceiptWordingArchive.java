@@ -33,6 +33,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory;
@@ -61,6 +62,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
           WordingHistory.class,
           WordingHistory.NONE,
           new DocumentOwner.EventNumber(),
+          Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.CUSTOM,
           Archiving.WITH_EVENT,

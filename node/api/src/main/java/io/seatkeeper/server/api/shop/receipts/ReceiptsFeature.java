@@ -37,7 +37,8 @@ public final class ReceiptsFeature extends ApiFeature {
             context.restores(),
             context.stores(),
             wordingArchive,
-            taxes);
+            taxes,
+            context.cellNumber());
     addRoutes(new TaxEndpoints(context.events(), taxes).routes());
     addRoutes(sellers.routes());
     addRoutes(

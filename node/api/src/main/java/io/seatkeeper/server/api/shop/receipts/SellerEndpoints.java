@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.receipts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -33,10 +34,12 @@ public final class SellerEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.read(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .allowing(READER, BOX_OFFICE)
             .returning(200, Seller.class)
             .handle(this::read),
         Route.put(PATH, WORKSPACE, SECRET)
+            .routedTo(PRIMARY)
             .accepting(Seller.class)
             .returning(200, Seller.class)
             .handle(this::set));

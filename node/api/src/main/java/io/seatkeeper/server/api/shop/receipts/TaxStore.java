@@ -9,6 +9,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -30,6 +31,7 @@ public final class TaxStore {
           TaxHistory.class,
           TaxHistory.NONE,
           new DocumentOwner.EventNumber(),
+          Location.CELL,
           OnGoLive.CUSTOM,
           OnRestore.CUSTOM,
           Archiving.WITH_EVENT,

@@ -5,6 +5,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.NewEntry;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class WaitingContacts {
 
   public static final PersonalDataKind<Contact> KIND =
-      new PersonalDataKind<>("waiting", Contact.class, BelongsTo.EVENT, OnGoLive.SKIP_SALES);
+      new PersonalDataKind<>(
+          "waiting", Contact.class, BelongsTo.EVENT, Location.CELL, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore personalData;
 

@@ -363,8 +363,12 @@ final class WaitingListService {
             ? time.instant().plusMillis(left).truncatedTo(ChronoUnit.SECONDS).toString()
             : null,
         withToken
-            ? TicketService.holdTokenSigner(event.shard(), event.workspace())
-                .reissue(token.token(), leases.nowMillis(), left, "")
+            ? leases
+                .reissue(
+                    TicketService.holdTokenSigner(event.shard(), event.workspace()),
+                    token.token(),
+                    left,
+                    "")
                 .text()
             : null,
         fan == null ? null : fan.contact().mail(),

@@ -14,7 +14,9 @@ import io.seatkeeper.server.api.shop.receipts.PaidOrders;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders.Account;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.Books;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksSheet;
+import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problems;
@@ -74,6 +76,7 @@ final class SettlementEndpoints {
             .returning(200, Content.XLSX)
             .handle(each -> workbookResponse(each, eventSettlement(each), "", each.param("event"))),
         Route.read(OF_DAYS, WORKSPACE, SECRET)
+            .routedTo(CellRouting.merging(Books.class, SettlementEndpoints::merge))
             .allowing(READER, BOX_OFFICE)
             .with(BACKGROUND)
             .requiredQuery(FROM, UNTIL)
@@ -81,6 +84,10 @@ final class SettlementEndpoints {
             .returning(200, Books.class)
             .handle(each -> jsonResponse(dateRangeSettlement(each))),
         Route.read(OF_DAYS + ".xlsx", WORKSPACE, SECRET)
+            .routedTo(
+                new CellRouting.Merged(
+                    (exchange, responses) ->
+                        dateRangeWorkbook(exchange, merge(responses.parse(Books.class)))))
             .allowing(READER, BOX_OFFICE)
             .requiredQuery(FROM, UNTIL)
             .query(ZONE, LANGUAGE)
@@ -94,6 +101,12 @@ final class SettlementEndpoints {
 
   private ApiResponse dateRangeWorkbook(Exchange exchange) {
     Books settlement = dateRangeSettlement(exchange);
+    return exchange.header(CellResponses.PART_HEADER) == null
+        ? dateRangeWorkbook(exchange, settlement)
+        : jsonResponse(settlement);
+  }
+
+  private ApiResponse dateRangeWorkbook(Exchange exchange, Books settlement) {
     LocalDate from = parseDate(exchange, FROM);
     LocalDate until = parseDate(exchange, UNTIL);
     return workbookResponse(exchange, settlement, from + " – " + until, from + "-" + until);
@@ -195,5 +208,16 @@ final class SettlementEndpoints {
       throw Problems.invalidQuery(
           ZONE, "The time zone must be an IANA name, such as Europe/Berlin.");
     }
+  }
+
+  private static Books merge(List<Books> parts) {
+    Map<String, SettlementTotals> counts = new TreeMap<>();
+    parts.stream()
+        .flatMap(part -> part.sheets().stream())
+        .forEach(
+            sheet ->
+                counts.computeIfAbsent(sheet.currency(), SettlementTotals::new).addSheet(sheet));
+    return new Books(
+        toSheets(counts), parts.stream().flatMap(part -> part.tills().stream()).toList());
   }
 }

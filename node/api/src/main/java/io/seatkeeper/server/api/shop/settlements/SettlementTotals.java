@@ -18,6 +18,7 @@ import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sums the receipts of one currency for a settlement, so that the two match to the cent. */
@@ -46,6 +48,7 @@ final class SettlementTotals {
   private final Map<String, BooksMoney> money =
       new TreeMap<>(Comparator.comparingInt(METHODS::indexOf));
   private final Map<ReceiptEventDetails, BooksSums> byEvent = new HashMap<>();
+  private final List<BooksEvening> eventsOfSheets = new ArrayList<>();
   private long toPay;
   private long toReturn;
 
@@ -144,16 +147,41 @@ final class SettlementTotals {
     long sum = 0;
     for (Movement move : moves) {
       if (move.amount() != 0) {
-        money.merge(
-            move.method(),
-            new BooksMoney(move.method(), Math.max(0, move.amount()), Math.max(0, -move.amount())),
-            (one, other) ->
-                new BooksMoney(
-                    one.way(), one.taken() + other.taken(), one.returned() + other.returned()));
+        addMoney(
+            new BooksMoney(move.method(), Math.max(0, move.amount()), Math.max(0, -move.amount())));
       }
       sum += move.amount();
     }
     return sum;
+  }
+
+  private void addMoney(BooksMoney more) {
+    money.merge(
+        more.way(),
+        more,
+        (one, other) ->
+            new BooksMoney(
+                one.way(), one.taken() + other.taken(), one.returned() + other.returned()));
+  }
+
+  /** Adds the totals of one cell. */
+  void addSheet(BooksSheet sheet) {
+    for (BooksRow row : sheet.rows()) {
+      rows.merge(
+          new RowKey(row.kind(), row.category(), row.ticketType(), row.paidBy(), row.price()),
+          row.sums(),
+          BooksSums::plus);
+    }
+    for (BooksTax tax : sheet.taxes()) {
+      taxes.merge(
+          new BigDecimal(tax.percent()),
+          new BooksSums(0, 0, 0, 0, 0, tax.total(), tax.tax()),
+          BooksSums::plus);
+    }
+    sheet.money().forEach(this::addMoney);
+    eventsOfSheets.addAll(sheet.evenings());
+    toPay += sheet.toPay();
+    toReturn += sheet.toReturn();
   }
 
   boolean isEmpty() {
@@ -179,8 +207,10 @@ final class SettlementTotals {
         toPay,
         toReturn,
         sums.total() - moved - toPay + toReturn,
-        byEvent.entrySet().stream()
-            .map(evening -> toEventRow(evening.getKey(), evening.getValue()))
+        Stream.concat(
+                eventsOfSheets.stream(),
+                byEvent.entrySet().stream()
+                    .map(evening -> toEventRow(evening.getKey(), evening.getValue())))
             .sorted(
                 Comparator.comparing(SettlementTotals::startOf).thenComparing(BooksEvening::event))
             .toList());

@@ -35,8 +35,10 @@ import io.seatkeeper.server.api.shop.tickets.CheckInBodies.Scans;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.SendScans;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.TwiceIn;
 import io.seatkeeper.server.auth.ScannerToken;
+import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
@@ -88,6 +90,7 @@ public final class CheckInEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.postUnkeyed("/v1/door-passes", WORKSPACE, SECRET)
+            .routedTo(CellRouting.homeOf(exchange -> exchange.body(NewDoorPass.class).events()))
             .allowing(DOOR, BOX_OFFICE)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(NewDoorPass.class)
@@ -99,16 +102,25 @@ public final class CheckInEndpoints {
             .returning(204)
             .handle(this::revokeTokens),
         Route.postUnkeyed("/v1/door", WORKSPACE, RouteAccess.OPEN)
+            .routedTo(
+                CellRouting.homeOf(
+                    exchange ->
+                        ScannerTokenSigner.parseUnverified(exchange.body(OpenDoor.class).pass())
+                            .events()))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(OpenDoor.class)
             .returning(200, OpenedDoor.class)
             .handle(this::startCheckIn),
         Route.postUnkeyed("/v1/door/places", WORKSPACE, RouteAccess.OPEN)
+            .routedTo(
+                CellRouting.homeOf(exchange -> List.of(exchange.body(AskPlaces.class).event())))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(AskPlaces.class)
             .returning(200, Places.class)
             .handle(this::readCheckInList),
         Route.postUnkeyed("/v1/door/scans", WORKSPACE, RouteAccess.OPEN)
+            .routedTo(
+                CellRouting.homeOf(exchange -> List.of(exchange.body(SendScans.class).event())))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(SendScans.class)
             .returning(200, Scans.class)

@@ -16,6 +16,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
@@ -45,6 +46,7 @@ public final class ImportedBarcodeStore {
           Part.class,
           new Part(Map.of()),
           new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.SKIP_CHECK_IN,
           OnRestore.ROLL_BACK,
           Archiving.WITH_EVENT,

@@ -18,6 +18,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,7 @@ public final class ResalePolicy {
           ResaleSettings.class,
           new ResaleSettings(null, null, null, null, null, null),
           new DocumentOwner.EventKey(OnNewDate.COPY, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.COPY,
           OnRestore.ROLL_BACK,
           Archiving.WITH_EVENT,

@@ -19,6 +19,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
@@ -46,6 +47,7 @@ public final class ScanStore {
           Bytes.class,
           Bytes.EMPTY,
           new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          Location.CELL,
           OnGoLive.SKIP_CHECK_IN,
           OnRestore.KEEP_LATEST,
           Archiving.WITH_EVENT,

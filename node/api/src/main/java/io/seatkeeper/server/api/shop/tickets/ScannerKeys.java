@@ -29,6 +29,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
@@ -55,10 +56,26 @@ public final class ScannerKeys {
           DoorSeries.class,
           new DoorSeries(0),
           new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.KEEP),
+          Location.CELL,
           OnGoLive.SKIP_CHECK_IN,
           OnRestore.KEEP_LATEST,
           Archiving.WITH_EVENT,
           QuotaClass.NORMAL);
+
+  /**
+   * The tokens that an added cell has issued. The primary cell stores its own with the sessions.
+   */
+  public static final DocumentKind<IssuedTokens> ISSUED_IN_CELL =
+      new DocumentKind<>(
+          "issued/",
+          IssuedTokens.class,
+          new IssuedTokens(List.of()),
+          new DocumentOwner.Workspace(),
+          Location.CELL,
+          OnGoLive.SKIP_KEYS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.ESSENTIAL);
 
   private static final String ISSUED = "scanners";
   private static final int MAX_ISSUED = 1_000;
@@ -91,12 +108,20 @@ public final class ScannerKeys {
     }
   }
 
-  public ScannerKeys(Shard catalogue, DocumentStores stores, Restores restores, TimeSource time) {
+  public ScannerKeys(
+      Shard catalogue,
+      DocumentStores stores,
+      Restores restores,
+      TimeSource time,
+      boolean primaryCell) {
     this.catalogue = catalogue;
     this.restores = restores;
     this.time = time;
     this.issued =
-        stores.of(RevokedSessions.KIND.withType(IssuedTokens.class, new IssuedTokens(List.of())));
+        stores.of(
+            primaryCell
+                ? RevokedSessions.KIND.withType(IssuedTokens.class, ISSUED_IN_CELL.absent())
+                : ISSUED_IN_CELL);
     this.staff = stores.of(StaffGrants.KIND);
     this.series = stores.of(SERIES);
   }

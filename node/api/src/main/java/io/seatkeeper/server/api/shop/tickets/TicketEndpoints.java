@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.tickets;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
@@ -58,6 +59,7 @@ public final class TicketEndpoints {
             .returning(200, Content.PDF)
             .handle(this::renderPdf),
         Route.get("/v1/ticket-key", WORKSPACE, PUBLIC)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .returning(200, PublicTicketKey.class)
             .handle(this::publicKey));

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
@@ -49,7 +50,11 @@ public final class TicketsFeature extends ApiFeature {
     addRoutes(
         new CheckInEndpoints(
                 new ScannerKeys(
-                    context.catalogue(), context.stores(), context.restores(), context.time()),
+                    context.catalogue(),
+                    context.stores(),
+                    context.restores(),
+                    context.time(),
+                    context.cellNumber() == Cell.PRIMARY),
                 context.events(),
                 eventDetails,
                 scans,

@@ -28,7 +28,8 @@ class UnscopedLookupsTest {
       List.of("DisputeStore", "OrderService", "PaymentOrderAdapter");
 
   /** Event keys and receipt numbers are unique over all workspaces. */
-  private static final List<String> UNIQUE_NAMES = List.of("EventShardAssigner", "ReceiptNumbers");
+  private static final List<String> UNIQUE_NAMES =
+      List.of("EventHomes", "EventShardAssigner", "ReceiptNumbers");
 
   @Test
   void shouldLookInEveryWorkspaceOnlyWhereItWasDecided() throws IOException {

@@ -1,17 +1,17 @@
-package io.seatkeeper.server.exchange;
+package io.seatkeeper.server.network;
 
 import java.io.InputStream;
 import java.util.List;
 import java.util.Objects;
 
 /** Reads a list of byte arrays as one stream. */
-final class ChunkInputStream extends InputStream {
+public final class ChunkInputStream extends InputStream {
   private final List<byte[]> pieces;
   private int piece;
   private int at;
   private long left;
 
-  ChunkInputStream(List<byte[]> pieces) {
+  public ChunkInputStream(List<byte[]> pieces) {
     this.pieces = pieces;
     this.left = pieces.stream().mapToLong(each -> each.length).sum();
   }

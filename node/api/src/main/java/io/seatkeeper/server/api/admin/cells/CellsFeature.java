@@ -1,0 +1,70 @@
+package io.seatkeeper.server.api.admin.cells;
+
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.rebalance.IdempotentCommandSender;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Wires the copying of global data and the assignment of homes. */
+public final class CellsFeature extends ApiFeature {
+  private final GlobalDataReplicator replicator;
+  private final HomeAssigner homeAssigner;
+
+  public CellsFeature(ApiContext context, ApiKeyCache keys, DataKinds kinds) {
+    Cells cells = context.cells();
+    Shard catalogue = context.catalogue();
+    IdempotentCommandSender sender = GlobalWriteGuard.bypass(context.dispatcher());
+    List<GlobalData> data =
+        new ArrayList<>(
+            List.of(
+                new GlobalWorkspaces(catalogue, sender),
+                new GlobalDocuments(catalogue, sender, kinds),
+                new GlobalCharts(catalogue, sender)));
+    kinds.personalData().stream()
+        .filter(kind -> kind.location() == Location.GLOBAL)
+        .forEach(kind -> data.add(new GlobalRecords(catalogue, context.personalData(), kind)));
+    replicator =
+        new GlobalDataReplicator(cells, catalogue, List.copyOf(data), keys, context.time());
+    homeAssigner = new HomeAssigner(cells, context.shards(), context.homes(), replicator);
+    context
+        .metrics()
+        .gauge(
+            "cells.unreachable",
+            "Cells of which no node responds",
+            () ->
+                cells.directory().active().stream()
+                    .filter(cell -> !cells.registry().channels().isReachable(cell))
+                    .count());
+    context
+        .metrics()
+        .gauge(
+            "global.data.lag.seconds",
+            "Age of this cell's copy of the global data, on its catalogue's leader",
+            replicator::lagSeconds);
+    if (!cells.isStandalone()) {
+      RestoredPrimary restored =
+          new RestoredPrimary(cells, catalogue, context.restores(), context.homes(), replicator);
+      cells.registry().attachment().setSteps(restored);
+      context.dispatcher().addListener(restored);
+    }
+    if (!cells.directory().isPrimary()) {
+      context.dispatcher().addListener(new GlobalWriteGuard(kinds));
+      context.dispatcher().addListener(homeAssigner);
+      schedule(replicator::start);
+    }
+  }
+
+  public GlobalDataReplicator replicator() {
+    return replicator;
+  }
+
+  public HomeAssigner homeAssigner() {
+    return homeAssigner;
+  }
+}

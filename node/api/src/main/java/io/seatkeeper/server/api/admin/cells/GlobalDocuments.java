@@ -1,0 +1,97 @@
+package io.seatkeeper.server.api.admin.cells;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.api.inventory.shows.PictureStore;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.rebalance.IdempotentCommandSender;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The documents of all {@link Location#GLOBAL} kinds. */
+final class GlobalDocuments implements GlobalData {
+  private final Shard catalogue;
+  private final IdempotentCommandSender sender;
+  private final DataKinds kinds;
+  private @Nullable Cursor cursor;
+  private Listing listing = Listing.of(List.of());
+
+  GlobalDocuments(Shard catalogue, IdempotentCommandSender sender, DataKinds kinds) {
+    this.catalogue = catalogue;
+    this.sender = sender;
+    this.kinds = kinds;
+  }
+
+  @Override
+  public String name() {
+    return "documents";
+  }
+
+  @Override
+  public synchronized Listing list() {
+    Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(cursor));
+    List<DocumentKey> changed = changes.keys();
+    if (changed == null || changed.stream().anyMatch(key -> kinds.isGlobal(key.name()))) {
+      // Revocations must not wait behind pictures.
+      listing =
+          Listing.of(
+              kinds.filter(kind -> kind.location() == Location.GLOBAL).stream()
+                  .sorted(Comparator.comparing(DocumentKind::quota, Comparator.reverseOrder()))
+                  .flatMap(this::itemsOf)
+                  .toList());
+    }
+    cursor = changes.next();
+    return listing;
+  }
+
+  private Stream<Item> itemsOf(DocumentKind<?> kind) {
+    if (!kind.equals(PictureStore.KIND)) {
+      return DocumentMirror.listResident(catalogue, kind.prefix()).stream()
+          .map(each -> Item.of(each.workspace(), each.name(), each.bytes().toArray()));
+    }
+    // Pictures are archived, and named by their content.
+    return catalogue.read(ShardView::workspaces).stream()
+        .map(WorkspaceView::workspace)
+        .flatMap(
+            workspace ->
+                catalogue.read(view -> PictureStore.listNames(view, workspace, "")).stream()
+                    .map(name -> new Item(workspace, kind.prefix() + name, 0)));
+  }
+
+  @Override
+  public byte @Nullable [] read(Item item) {
+    StoredDocument document = catalogue.read(view -> view.document(item.workspace(), item.name()));
+    return document == null ? null : document.bytes().toArray();
+  }
+
+  @Override
+  public void store(Item item, byte[] content) throws InterruptedException {
+    // A kind from a later release is copied once this cell is upgraded.
+    if (kinds.isGlobal(item.name())) {
+      sender.send(
+          catalogue,
+          new StorePaper(
+              item.workspace(), item.name(), PaperCommand.ANY_REVISION, Bytes.copyOf(content)));
+    }
+  }
+
+  @Override
+  public void remove(Item item) throws InterruptedException {
+    sender.send(
+        catalogue, new RemovePaper(item.workspace(), item.name(), PaperCommand.ANY_REVISION));
+  }
+}

@@ -1,0 +1,157 @@
+package io.seatkeeper.server.api.admin.cells;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.replication.placement.CellDirectory;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventHomes;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problems;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each new placement group a cell. The primary cell decides, so no key exists in two. */
+public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
+  private final Cells cells;
+  private final ShardRouter shards;
+  private final EventHomes homes;
+  private final GlobalDataReplicator replicator;
+  private final CellCall<NewGroup, Assigned> assign;
+  private final CellCall<Claim, Assigned> claim;
+  private final CellCall<Empty, Load> load;
+
+  /**
+   * The group of an event that is about to be created.
+   *
+   * @param chartVersion 0 for the newest
+   * @param region null for any
+   */
+  @Json
+  public record NewGroup(
+      String group, String workspace, String chart, int chartVersion, @Nullable String region) {}
+
+  @Json
+  record Claim(String group, int cell) {}
+
+  @Json
+  record Assigned(int cell) {}
+
+  /**
+   * @param events those in memory
+   */
+  @Json
+  record Load(int events) {}
+
+  HomeAssigner(Cells cells, ShardRouter shards, EventHomes homes, GlobalDataReplicator replicator) {
+    this.cells = cells;
+    this.shards = shards;
+    this.homes = homes;
+    this.replicator = replicator;
+    this.assign = cells.define("assign", NewGroup.class, Assigned.class, this::assignInPrimary);
+    this.claim =
+        cells.define(
+            "claim",
+            Claim.class,
+            Assigned.class,
+            request -> place(request.group, cells.numbered(request.cell)));
+    this.load =
+        cells.define(
+            "load",
+            Empty.class,
+            Load.class,
+            _ ->
+                new Load(
+                    shards.eventShards().stream()
+                        .mapToInt(shard -> shard.read(ShardView::eventCount))
+                        .sum()));
+  }
+
+  /** Returns the number of the group's cell, which then has the chart. */
+  public int assign(NewGroup group) throws InterruptedException {
+    return assign.onPrimary(group).cell;
+  }
+
+  /** Rejects a new event that asks for a region in which this cell has no node. */
+  public void requireRegion(String region) {
+    if (cells.isStandalone() || !cells.registry().regions().contains(region)) {
+      throw Problems.invalidValue(
+          "/region",
+          cells.directory().isDivided()
+              ? "The key's placement group already has its home in another region. Use another key,"
+                  + " or omit the region."
+              : "The cluster has no cell in that region. Omit the region.");
+    }
+  }
+
+  /** A group that starts in this cell, such as that of a copied event, is claimed first. */
+  @Override
+  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
+    CellDirectory directory = cells.directory();
+    if (command instanceof Command.PlaceGroup place
+        && claim.onPrimary(new Claim(place.group(), directory.self())).cell != directory.self()) {
+      throw Cells.inAnotherCell(place.group());
+    }
+    return null;
+  }
+
+  private Assigned assignInPrimary(NewGroup request) throws InterruptedException {
+    Integer existing = homes.findLatest(request.group);
+    // A home is permanent, so a request that will fail must not choose one.
+    if (existing == null
+        && shards
+            .catalogue()
+            .read(
+                view ->
+                    view.chart(request.workspace, request.chart, request.chartVersion) == null)) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, request.chart).toException();
+    }
+    Cell cell = existing == null ? leastLoaded(request.region) : cells.numbered(existing);
+    if (cell.number() == Cell.PRIMARY) {
+      return new Assigned(Cell.PRIMARY);
+    }
+    replicator.awaitPropagation(cell);
+    return place(request.group, cell);
+  }
+
+  private Assigned place(String group, Cell cell) {
+    cells.registry().place(group, cell);
+    Integer home = homes.findLatest(group);
+    if (home == null) {
+      throw Problem.of(Rejection.TOO_MUCH_STATE, "placement groups").toException();
+    }
+    return new Assigned(home);
+  }
+
+  private Cell leastLoaded(@Nullable String region) throws InterruptedException {
+    List<Cell> active = cells.directory().active();
+    List<Cell> candidates =
+        active.stream().filter(cell -> region == null || cell.regions().contains(region)).toList();
+    if (candidates.isEmpty()) {
+      throw Problems.invalidValue(
+          "/region",
+          "The cluster has no cell in that region. Use one of: "
+              + String.join(", ", cells.directory().regions())
+              + ".");
+    }
+    // A cell whose nodes are still joining would lose the event with one machine.
+    Comparator<Map.Entry<Cell, Load>> sturdiestFirst =
+        Comparator.comparingInt(
+            each -> -Math.min(ClusterConfig.VOTERS, each.getKey().addresses().size()));
+    return load.onReachable(candidates, new Empty()).entrySet().stream()
+        .min(sturdiestFirst.thenComparingInt(each -> each.getValue().events))
+        .orElseThrow(() -> Cells.unavailable(candidates.getFirst()).toException())
+        .getKey();
+  }
+}

@@ -1,0 +1,159 @@
+package io.seatkeeper.server.api.inventory.context;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the cell of an event. The primary cell's placements are authoritative. Any other cell asks
+ * once for each group and stores the answer, so it needs no other cell to find its own events.
+ */
+public final class EventHomes {
+  private static final Duration CATCH_UP = Duration.ofSeconds(2);
+
+  private final ShardRouter shards;
+  private final Cells cells;
+  private final EventDirectory events;
+  private final CellCall<Group, Home> lookup;
+
+  /** A group never changes its cell. */
+  private final Map<String, Integer> known = new ConcurrentHashMap<>();
+
+  @Json
+  record Group(String name) {}
+
+  /**
+   * @param cell null if the group does not exist
+   */
+  @Json
+  record Home(@Nullable Integer cell) {}
+
+  public EventHomes(ShardRouter shards, Cells cells, EventDirectory events) {
+    this.shards = shards;
+    this.cells = cells;
+    this.events = events;
+    this.lookup =
+        cells.define("home", Group.class, Home.class, group -> new Home(findLatest(group.name)));
+  }
+
+  /** The number of an event's cell, or null on a cache miss. Does not block. */
+  public @Nullable Integer findCached(String event) {
+    return events.findCached(WorkspaceScope.any(), event) == null
+        ? known.get(groupOf(event))
+        : Integer.valueOf(cells.directory().self());
+  }
+
+  /** Like {@link #findCommon} for one event, without blocking. */
+  public CompletionStage<Integer> findAsync(String event) {
+    Integer cached = findCached(event);
+    return cached != null
+        ? CompletableFuture.completedStage(cached)
+        : CompletableFuture.supplyAsync(
+            () -> {
+              try {
+                return findCommon(List.of(event));
+              } catch (InterruptedException e) {
+                throw new CompletionException(e);
+              }
+            },
+            Thread::startVirtualThread);
+  }
+
+  /**
+   * The one cell of some events; this cell if none of them exists.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException if they are in several
+   */
+  public int findCommon(List<String> keys) throws InterruptedException {
+    Integer common = null;
+    for (String group : keys.stream().map(EventHomes::groupOf).distinct().toList()) {
+      Integer home = find(group);
+      if (home == null) {
+        break;
+      }
+      if (common != null && !common.equals(home)) {
+        throw Cells.inAnotherCell(group);
+      }
+      common = home;
+    }
+    return common == null ? cells.directory().self() : common;
+  }
+
+  private @Nullable Integer find(String group) throws InterruptedException {
+    Integer home = findStored(group);
+    if (home == null && PlacementGroupNameCheck.checkGroup(group) == null) {
+      home = cells.directory().isPrimary() ? findLatest(group) : askPrimary(group);
+    }
+    if (home != null) {
+      known.put(group, home);
+    }
+    return home;
+  }
+
+  private @Nullable Integer askPrimary(String group) throws InterruptedException {
+    Integer home = lookup.onPrimary(new Group(group)).cell;
+    if (home != null && home != cells.directory().self()) {
+      Cell cell = cells.numbered(home);
+      var _ =
+          shards
+              .catalogue()
+              .submit(Request.unkeyed(new Command.PlaceGroup(group, cell.placementName())));
+    }
+    return home;
+  }
+
+  /** In the primary cell: a group's cell, or null if it has none yet. */
+  public @Nullable Integer findLatest(String group) {
+    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    return findStored(group);
+  }
+
+  /** A group's cell according to this node's catalogue. */
+  public @Nullable Integer findStored(String group) {
+    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    return placed == null ? null : Cell.ofPlacement(placed).orElse(cells.directory().self());
+  }
+
+  /** Whether another cell answers for an event. The primary cell does for unknown ones. */
+  public boolean isInAnotherCell(String event) {
+    return cells.directory().isDivided()
+        && Objects.requireNonNullElse(findStored(groupOf(event)), Cell.PRIMARY)
+            != cells.directory().self();
+  }
+
+  /** In the primary cell: rejects an operation that would overlook other cells' events. */
+  public void requireUndivided(String operation) {
+    for (Cell cell : cells.directory().all()) {
+      if (shards.catalogue().read(view -> view.indexes().placementsOn(cell.placementName())) > 0) {
+        throw Problem.of(
+                ProblemCode.NOT_ACROSS_CELLS,
+                operation
+                    + " needs all events in the primary cell, but some are in the cell "
+                    + cell.name()
+                    + ". See docs/operators/cells.md.")
+            .toException();
+      }
+    }
+  }
+
+  private static String groupOf(String event) {
+    return EventDirectory.groupOf(EventDirectory.keyOf(event));
+  }
+}

@@ -1,0 +1,133 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The change feed of all cells. Its cursor joins theirs, the primary cell's first, so a cursor from
+ * before a cell was added stays valid. Each event's changes are in order.
+ */
+final class MergedChangeFeed {
+  private static final String SEPARATOR = "_";
+
+  private final Cells cells;
+  private final ChangeFeed local;
+  private final CellCall<Read, ChangePage> read;
+  private final CellCall<Empty, Latest> latest;
+
+  @Json
+  record Read(String workspace, Set<String> events, Set<String> types, String after, int limit) {}
+
+  @Json
+  record Latest(String cursor) {}
+
+  MergedChangeFeed(Cells cells, ChangeFeed local) {
+    this.cells = cells;
+    this.local = local;
+    this.read = cells.define("changes", Read.class, ChangePage.class, this::readLocal);
+    this.latest =
+        cells.define(
+            "latest-change",
+            Empty.class,
+            Latest.class,
+            _ -> new Latest(local.latestCursor().encode()));
+  }
+
+  /** Validates a consumer's position: a cursor, {@code now}, or null for the start. */
+  String resolveCursor(@Nullable String after) throws InterruptedException {
+    if ("now".equals(after)) {
+      return latest.onAll(new Empty()).stream()
+          .map(Latest::cursor)
+          .collect(Collectors.joining(SEPARATOR));
+    }
+    ChangeFeedCursor start =
+        cells.directory().isPrimary() ? local.startCursor() : startOf(cells.directory().primary());
+    if (after != null
+        && (parse(after).getFirst().incarnation() != start.incarnation()
+            || parse(after).stream().anyMatch(this::predatesRestore))) {
+      throw Problem.of(
+              ProblemCode.CURSOR_FOREIGN,
+              "The cursor belongs to another cluster, or predates a restore from backup. Read from"
+                  + " the start, without a cursor.")
+          .withField("after")
+          .toException();
+    }
+    return after == null ? start.encode() : after;
+  }
+
+  ChangePage read(ChangeFilter filter, String after, int limit) throws InterruptedException {
+    List<ChangeFeedCursor> cursors = parse(after);
+    Map<Long, String> reached = new LinkedHashMap<>();
+    // Keeps the positions in cells that this node does not know yet.
+    cursors.forEach(cursor -> reached.put(cursor.incarnation(), cursor.encode()));
+    if (!cells.directory().isDivided()) {
+      ChangePage page = local.read(filter, cursors.getFirst(), limit);
+      reached.put(cursors.getFirst().incarnation(), page.cursor());
+      return new ChangePage(page.items(), String.join(SEPARATOR, reached.values()), page.more());
+    }
+    List<WorkspaceChange> items = new ArrayList<>();
+    boolean more = false;
+    // A request for one event has been routed to its home.
+    List<Cell> active =
+        filter.events().isEmpty() ? cells.directory().active() : List.of(cells.directory().own());
+    for (int at = 0; at < active.size(); at++) {
+      Cell cell = active.get(at);
+      // Equal shares, so that one cell's backlog does not starve the others.
+      int share = Math.ceilDiv(limit - items.size(), active.size() - at);
+      ChangeFeedCursor start = startOf(cell);
+      String cursor = reached.getOrDefault(start.incarnation(), start.encode());
+      ChangePage page =
+          read.on(
+              cell,
+              new Read(
+                  filter.workspace(), filter.events(), filter.types().wanted(), cursor, share));
+      items.addAll(page.items());
+      more |= page.more();
+      reached.put(start.incarnation(), page.cursor());
+    }
+    return new ChangePage(items, String.join(SEPARATOR, reached.values()), more);
+  }
+
+  private ChangePage readLocal(Read request) {
+    return local.read(
+        new ChangeFilter(request.workspace, request.events, new ChangeTypeFilter(request.types)),
+        ChangeFeedCursor.parse(request.after),
+        request.limit);
+  }
+
+  private ChangeFeedCursor startOf(Cell cell) {
+    return cell.number() == cells.directory().self()
+        ? local.startCursor()
+        : new ChangeFeedCursor(
+            cell.incarnation(), Collections.nCopies(2, ChangeFeedCursor.Position.START));
+  }
+
+  private static List<ChangeFeedCursor> parse(String cursor) {
+    return Stream.of(cursor.split(SEPARATOR, -1)).map(ChangeFeedCursor::parse).toList();
+  }
+
+  private boolean predatesRestore(ChangeFeedCursor cursor) {
+    return cells.directory().all().stream()
+        .anyMatch(
+            cell ->
+                cell.formerIncarnations().contains(cursor.incarnation())
+                    || (cell.incarnation() == cursor.incarnation()
+                        && startOf(cell).incarnation() != cursor.incarnation()));
+  }
+}

@@ -1,0 +1,92 @@
+package io.seatkeeper.systemtests;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static io.seatkeeper.systemtests.TwoCells.column;
+import static io.seatkeeper.systemtests.TwoCells.createIn;
+import static io.seatkeeper.systemtests.TwoCells.open;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.TestVenue;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A cell that is lost, and restored from its backup or given up. */
+@Timeout(120)
+@Tag("integration")
+class RestoredCellTest {
+  @TempDir private Path folder;
+  private TwoCells cells;
+
+  @BeforeEach
+  void start() throws IOException {
+    cells = new TwoCells(folder, 1, null);
+  }
+
+  @AfterEach
+  void stop() {
+    cells.close();
+  }
+
+  @Test
+  void shouldAttachARestoredCellOnlyInPlaceOfTheOriginal() throws Exception {
+    TestShop shop = open(cells.eu, "west", "america");
+    Opened order = shop.buy("Stalls-A-1");
+    Object cursor = cells.eu.get("/v1/changes?after=now").json("cursor");
+    try (TestServer original = cells.us) {
+      cells.us = cells.restore(cells.backUp(original, "backup"), "us2", "america", "us");
+      assertThat(cells.us.get("/v1/events/early").code()).isEqualTo("CELL_UNAVAILABLE");
+      succeeded(
+          cells.us.post(
+              "/v1/hold-tokens/" + shop.on(cells.us).holdToken("Stalls-A-2") + "/extensions",
+              "{}"));
+      assertThatThrownBy(() -> TwoCells.attach(cells.us)).hasMessageContaining("still running");
+    }
+
+    TwoCells.attach(cells.us);
+    cells.awaitConnected();
+
+    assertThat(shop.state(order)).isEqualTo("captured");
+    assertThat(cells.eu.get("/v1/changes?after=" + cursor).code()).isEqualTo("CURSOR_FOREIGN");
+  }
+
+  @Test
+  void shouldTakeBackLaterHomesAndChartsIntoARestoredPrimaryCell() throws Exception {
+    cells.eu.backUpTo(folder.resolve("backup"));
+    succeeded(cells.eu.post("/v1/charts/later", TestVenue.DRAWING));
+    open(cells.eu, "west", "america");
+    cells.eu.close();
+    cells.eu = cells.restore(folder.resolve("backup"), "eu2", "europe", "");
+    assertThat(createIn(cells.eu, "west", "europe").body()).contains("--attach");
+
+    TwoCells.attach(cells.eu);
+    cells.awaitConnected();
+
+    assertThat(createIn(cells.eu, "west", "europe").code()).isEqualTo("EVENT_EXISTS");
+    assertThat(column(cells.us.get("/v1/charts"), "chart")).contains("later");
+  }
+
+  @Test
+  void shouldServeWorkspaceRoutesAgainAfterALostCellIsGivenUp() {
+    open(cells.eu, "west", "america");
+    cells.us.close();
+
+    cells.eu.admin(
+        setup -> {
+          setup.removeCell("us", true);
+          return true;
+        });
+
+    assertThat(column(cells.eu.get("/v1/events"), "key")).containsExactly("early");
+    succeeded(cells.eu.get("/v1/receipts.csv"));
+  }
+}
