@@ -73,11 +73,14 @@ export class LineDesk {
    * @returns {Promise<number>}
    */
   async timeOf(holdToken) {
+    const read = (/** @type {string} */ base) => fetch(`${base}/hold-tokens/${encodeURIComponent(holdToken)}`, {
+      headers: { authorization: `Bearer ${this.key}` },
+      signal: AbortSignal.timeout(TRY_MILLIS),
+    });
     for (let tries = 0; ; tries++) {
-      const response = await fetch(`/v1/hold-tokens/${encodeURIComponent(holdToken)}`, {
-        headers: { authorization: `Bearer ${this.key}` },
-        signal: AbortSignal.timeout(TRY_MILLIS),
-      }).catch(() => null);
+      // The event's route needs no other cell. During an upgrade, older nodes do not have it.
+      const response = await read(`/v1/events/${encodeURIComponent(this.event)}`)
+        .then((first) => (first.status === 404 ? read('/v1') : first)).catch(() => null);
       const known = response?.ok ? await response.json().catch(() => null) : null;
       if (known) {
         return known.remainingMillis;

@@ -1,5 +1,6 @@
 import { css, html, nothing } from 'lit';
 import './cluster-alerts.js';
+import { renderCells } from './cluster-cells.js';
 import './cluster-nodes.js';
 import './cluster-plots.js';
 import './cluster-shards.js';
@@ -183,7 +184,7 @@ export class ClusterView extends OfficePart {
       ${stale ? nothing : this.renderOwn()}
       <div class="stack ${stale ? 'stale' : ''}">
         <cluster-alerts .alerts=${this.alerts} .checks=${cluster.checks}></cluster-alerts>
-        <cluster-nodes .cluster=${cluster} ?locked=${locked} ?inTurn=${this.inTurn}></cluster-nodes>
+        ${renderCells(this.cluster.cells)}<cluster-nodes .cluster=${cluster} ?locked=${locked} ?inTurn=${this.inTurn}></cluster-nodes>
         <cluster-shards .cluster=${cluster} ?locked=${locked}></cluster-shards>
         <cluster-plots .desk=${this.desk} .cluster=${cluster}></cluster-plots></div>
       ${this.renderWish()}</div>`;
@@ -251,11 +252,11 @@ function summary({ alone, nodes, shards }) {
 }
 
 /** The worst of what the nodes find and what fires; an Alertmanager that is silent is no good sign. */
-function overall({ checks }, alerts, stale) {
+function overall({ checks, cells = [] }, alerts, stale) {
   if (stale) {
     return { word: text('notHeard'), sign: '✕', tone: 'warn' };
   }
-  const found = [...checks, ...(alerts?.alerts ?? [])];
+  const found = [...checks, ...cells.filter(({ reachable }) => !reachable), ...(alerts?.alerts ?? [])];
   const critical = found.some(({ severity }) => severity === 'critical');
   const unheard = Boolean(alerts?.source) && !alerts.reachable;
   return found.length === 0 && !unheard ? { word: text('allWell'), sign: '✓', tone: 'good' }

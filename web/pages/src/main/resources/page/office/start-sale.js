@@ -41,7 +41,7 @@ export class StartSale extends OfficePart {
     .currency { display: flex; gap: 10px; align-items: center; }
     summary { cursor: pointer; font-weight: 600; font-size: 14px; border-radius: 6px; }
     details .fields { padding-top: 14px; }
-    .when input { max-width: 280px; }
+    .when input, .when select { max-width: 280px; }
     .name input { height: 50px; font-size: 18px; }
     @media (max-width: 480px) { .price { grid-template-columns: minmax(0, 1fr) 128px; } }
   `];
@@ -242,6 +242,7 @@ export class StartSale extends OfficePart {
       chart: this.house?.chart,
       chartVersion: this.house?.version,
       draft: true,
+      region: this.field('region')?.value,
       settings: { purchaseLimit: Number(this.field('limit').value || 0), maxHoldMillis: Number(this.field('hold').value) * 60_000 },
     };
     for (let count = 1; ; count++) {
@@ -255,11 +256,19 @@ export class StartSale extends OfficePart {
     }
   }
 
+  renderRegions() {
+    /** @type {string[]} */
+    const regions = this.desk.session.regions ?? [];
+    return regions.length < 2 ? nothing : html`<label class="when">${text('region')} <small>${text('regionHint')}</small>
+      <select id="region" required><option></option>${regions.map((region) => html`<option>${region}</option>`)}</select></label>`;
+  }
+
   render() {
     const net = isOnTop(this.template?.taxes ?? null);
     return html`<form class="card stack" @submit=${this.submit}>
       <label class="name">${text('eventName')} <input id="name" required maxlength="256" autocomplete="off" placeholder=${text('eventNameExample')} @input=${this.named}></label>
       <label class="when">${text('when')} <small>${text('whenHint')}</small><input id="starts" type="datetime-local"></label>
+      ${this.renderRegions()}
       ${this.renderOffer()}
       ${this.template ? html`<p class="hint" id="template">${text(net ? 'copiedNet' : 'copied', { name: this.template.name })}</p>` : nothing}
       <label class="check"><input id="free" type="checkbox" .checked=${this.free} @change=${(/** @type {any} */ event) => (this.free = event.target.checked)}> ${text('free')}</label>

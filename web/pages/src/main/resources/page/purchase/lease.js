@@ -81,16 +81,23 @@ export class Lease {
   }
 
   /**
+   * The event's route waits for no other shard or cell. During an upgrade, older nodes do not have it.
+   * @param {string} token
+   */
+  readToken(token, query = '') {
+    const { desk } = this;
+    const path = `/hold-tokens/${token}${query}`;
+    return desk.ask('GET', desk.base + path).catch((error) => (error.status === 404 ? desk.ask('GET', `/v1${path}`) : Promise.reject(error)));
+  }
+
+  /**
    * Learns what is held here, and how long. Only a node that knows may say that it is nothing. Answers whether the time
    * goes on: then what is not held any more was booked, or taken back.
    */
   async recall() {
     const { desk, basket, token } = this;
     // The node asked now need not be the one that knows best what was held before.
-    const path = `/hold-tokens/${token}?consistency=linearizable`;
-    // The event's route waits for no other shard. During an upgrade, older nodes do not have it.
-    const known = token && await desk.insist(() => desk.ask('GET', desk.base + path)
-      .catch((error) => (error.status === 404 ? desk.ask('GET', `/v1${path}`) : Promise.reject(error))));
+    const known = token && await desk.insist(() => this.readToken(token, '?consistency=linearizable'));
     const living = Boolean(known) && known.remainingMillis > 0;
     const mine = living ? known.objects.filter((/** @type {{event: string}} */ { event }) => event === desk.event) : [];
     if (mine.length === 0) {

@@ -36,7 +36,7 @@ export class TimeInside {
     if (!token || !sells || desk.signal.aborted) {
       return false;
     }
-    const known = await desk.ask('GET', `/v1/hold-tokens/${token}`).catch((error) => error);
+    const known = await lease.readToken(token).catch((error) => error);
     const left = known.remainingMillis ?? 0;
     if (known.code === 'TOKEN_EXPIRED') {
       dropEntry(event);
