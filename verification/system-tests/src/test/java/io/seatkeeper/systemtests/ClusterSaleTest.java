@@ -3,7 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.http.TestHouse;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Timeout(240)
 @Tag("long")
 class ClusterSaleTest {
-  private static final TestHouse HOUSE = new TestHouse(20, 30, 7, 5, 60);
+  private static final GeneratedVenue HOUSE = new GeneratedVenue(20, 30, 7, 5, 60);
 
   @TempDir private Path folder;
 
