@@ -240,10 +240,9 @@ public record PeerStatus(
           .text(profile.zone)
           .number(profile.loadPermille)
           .number(profile.servedLogs)
-          .number(profile.heapBytes);
-      if (!profile.cell.isEmpty() || !profile.cells.equals(CellDirectory.NONE)) {
-        writer.text(profile.cell).text(profile.cells.toText());
-      }
+          .number(profile.heapBytes)
+          .text(profile.cell)
+          .text(profile.cells.toText());
     }
     return writer.toBytes();
   }

@@ -92,11 +92,14 @@ class PeerFormatTest {
     ByteArrayOutputStream current = new ByteArrayOutputStream();
     current.writeBytes(hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes());
     current.writeBytes(new PeerWriter().text("z1").number(250).number(3).number(99).toBytes());
+    PeerStatus beforeCells = PeerStatus.decode(current.toByteArray());
+    current.writeBytes(new PeerWriter().text("").text("0\n").toBytes());
     byte[] said = current.toByteArray();
 
     PeerStatus read = PeerStatus.decode(Arrays.copyOf(said, said.length + 5));
 
     assertThat(read.toBytes()).isEqualTo(said);
+    assertThat(read).isEqualTo(beforeCells);
     assertThat(read.profile()).isEqualTo(new PeerStatus.Profile("z1", 250, 3, 99));
     assertThat(read.build().supportsVersion(4)).isTrue();
     assertThat(read.build().supportsVersion(5)).isFalse();
