@@ -4,6 +4,7 @@ import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.AddKeyMessage;
+import io.seatkeeper.core.codec.wire.CopyPaperMessage;
 import io.seatkeeper.core.codec.wire.KeyRoleWire;
 import io.seatkeeper.core.codec.wire.PaperMessage;
 import io.seatkeeper.core.codec.wire.PaperPartMessage;
@@ -112,6 +113,11 @@ final class CatalogueWire {
     switch (command) {
       case Command.StorePaper store ->
           request.setStorePaper(message.setBytes(CommandWriter.toByteString(store.bytes())));
+      case Command.CopyPaper copy ->
+          request.setCopyPaper(
+              CopyPaperMessage.newBuilder()
+                  .setPaper(message.setBytes(CommandWriter.toByteString(copy.bytes())))
+                  .setStoredWallMillis(copy.storedWallMillis()));
       case Command.RemovePaper _ -> request.setRemovePaper(message);
       case Command.RenamePaper rename ->
           request.setRenamePaper(
@@ -127,6 +133,15 @@ final class CatalogueWire {
         message.getName(),
         message.getRevision(),
         CommandReader.readBytes(message.getBytes()));
+  }
+
+  static Command readCopyDocument(PaperMessage message, long storedWallMillis) {
+    return new Command.CopyPaper(
+        message.getWorkspace(),
+        message.getName(),
+        message.getRevision(),
+        CommandReader.readBytes(message.getBytes()),
+        storedWallMillis);
   }
 
   static Command readRemoveDocument(PaperMessage message) {

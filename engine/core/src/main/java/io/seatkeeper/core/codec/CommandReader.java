@@ -71,6 +71,10 @@ final class CommandReader {
       case REVOKE_KEY -> CatalogueWire.read(requireKnown(request.getRevokeKey()));
       case STORE_PAPER -> CatalogueWire.readStoreDocument(requireKnown(request.getStorePaper()));
       case REMOVE_PAPER -> CatalogueWire.readRemoveDocument(requireKnown(request.getRemovePaper()));
+      case COPY_PAPER ->
+          CatalogueWire.readCopyDocument(
+              requireKnown(requireKnown(request.getCopyPaper()).getPaper()),
+              request.getCopyPaper().getStoredWallMillis());
       case RENAME_PAPER ->
           CatalogueWire.readRenameDocument(
               requireKnown(requireKnown(request.getRenamePaper()).getPaper()),
@@ -112,6 +116,8 @@ final class CommandReader {
           PlacementGroupCommandWire.read(request.getFinishMove(), Command.FinishMove::new);
       case ABANDON_MOVE ->
           PlacementGroupCommandWire.read(request.getAbandonMove(), Command.AbandonMove::new);
+      case UPDATE_PLACEMENT ->
+          PlacementGroupCommandWire.readUpdate(requireKnown(request.getUpdatePlacement()));
       case FREEZE_GROUP ->
           PlacementGroupCommandWire.readFreeze(requireKnown(request.getFreezeGroup()));
       case UNFREEZE_GROUP ->

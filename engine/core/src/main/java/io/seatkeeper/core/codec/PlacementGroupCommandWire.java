@@ -12,6 +12,7 @@ import io.seatkeeper.core.codec.wire.MoveBegunMessage;
 import io.seatkeeper.core.codec.wire.MoveMessage;
 import io.seatkeeper.core.codec.wire.PlaceGroupMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
+import io.seatkeeper.core.codec.wire.UpdatePlacementMessage;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.outcome.Outcome;
 
@@ -29,6 +30,12 @@ final class PlacementGroupCommandWire {
               BeginMoveMessage.newBuilder()
                   .setGroup(validText(group))
                   .setToShard(validText(toShard)));
+      case Command.UpdatePlacement(String group, String shard, long epoch) ->
+          request.setUpdatePlacement(
+              UpdatePlacementMessage.newBuilder()
+                  .setGroup(validText(group))
+                  .setShard(validText(shard))
+                  .setEpoch(epoch));
       case Command.FinishMove(String group, long epoch) ->
           request.setFinishMove(writeMove(group, epoch));
       case Command.AbandonMove(String group, long epoch) ->
@@ -67,6 +74,10 @@ final class PlacementGroupCommandWire {
 
   static Command readBeginMove(BeginMoveMessage message) {
     return new Command.BeginMove(message.getGroup(), message.getToShard());
+  }
+
+  static Command readUpdate(UpdatePlacementMessage message) {
+    return new Command.UpdatePlacement(message.getGroup(), message.getShard(), message.getEpoch());
   }
 
   static Command readFreeze(FreezeGroupMessage message) {

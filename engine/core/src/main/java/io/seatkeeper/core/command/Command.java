@@ -102,6 +102,10 @@ public sealed interface Command
   record StorePaper(String workspace, String name, long revision, Bytes bytes)
       implements PaperCommand {}
 
+  /** Stores a document that has moved from another log, with the time of its last change there. */
+  record CopyPaper(String workspace, String name, long revision, Bytes bytes, long storedWallMillis)
+      implements PaperCommand {}
+
   record RemovePaper(String workspace, String name, long revision) implements PaperCommand {}
 
   /** Renames a document, replacing any with the new name. It gets a new revision. */
@@ -415,6 +419,9 @@ public sealed interface Command
 
   /** Abandons a move: the placement group stays on its shard, and the epoch is used up. */
   record AbandonMove(String group, long epoch) implements PlacementCommand {}
+
+  /** Records a move that another catalogue has finished, unless this one knows of a later move. */
+  record UpdatePlacement(String group, String shard, long epoch) implements PlacementCommand {}
 
   /**
    * Freezes a placement group until its move ends: its events reject every command, and the

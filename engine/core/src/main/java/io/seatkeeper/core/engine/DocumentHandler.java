@@ -2,6 +2,7 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.CopyPaper;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.RenamePaper;
@@ -38,9 +39,11 @@ final class DocumentHandler implements Handler<PaperCommand> {
   public @Nullable Outcome check(PaperCommand command) {
     Refused refused =
         check.checkFeature(
-            command instanceof RenamePaper
-                ? VersionedFeature.DOCUMENT_RESERVE
-                : VersionedFeature.DOCUMENTS);
+            switch (command) {
+              case StorePaper _, RemovePaper _ -> VersionedFeature.DOCUMENTS;
+              case RenamePaper _ -> VersionedFeature.DOCUMENT_RESERVE;
+              case CopyPaper _ -> VersionedFeature.CELL_MOVES;
+            });
     if (refused != null) {
       return refused;
     }
@@ -59,14 +62,20 @@ final class DocumentHandler implements Handler<PaperCommand> {
       return refused;
     }
     StoredDocument existing = documents.document(command.workspace(), command.name());
-    if (existing == null && !(command instanceof StorePaper)) {
+    Bytes content =
+        switch (command) {
+          case StorePaper store -> store.bytes();
+          case CopyPaper copy -> copy.bytes();
+          case RenamePaper _, RemovePaper _ -> null;
+        };
+    if (existing == null && content == null) {
       return new Refused(Rejection.PAPER_UNKNOWN, command.name());
     }
     long revision = existing == null ? 0 : existing.revision();
     if (command.revision() != PaperCommand.ANY_REVISION && command.revision() != revision) {
       return new Refused(Rejection.PAPER_CHANGED, command.name());
     }
-    return command instanceof StorePaper store ? checkCapacity(store, existing) : null;
+    return content == null ? null : checkCapacity(content.length(), existing);
   }
 
   private @Nullable Refused checkNotArchived(String workspace, String name) {
@@ -74,8 +83,8 @@ final class DocumentHandler implements Handler<PaperCommand> {
         state.archives().documents(workspace, ArchiveDocuments.subjectOf(name)));
   }
 
-  private @Nullable Refused checkCapacity(StorePaper command, @Nullable StoredDocument existing) {
-    int length = command.bytes().length();
+  private @Nullable Refused checkCapacity(int length, @Nullable StoredDocument existing) {
+
     if (length == 0 || length > Limits.DOCUMENT_BYTES) {
       return new Refused(Rejection.MALFORMED_COMMAND, "bytes");
     }
@@ -91,11 +100,13 @@ final class DocumentHandler implements Handler<PaperCommand> {
   public Outcome apply(PaperCommand command) {
     return switch (command) {
       case StorePaper(String workspace, String name, long _, var bytes) ->
-          store(workspace, name, bytes);
+          store(workspace, name, bytes, state.wallMillis());
+      case CopyPaper(String workspace, String name, long _, var bytes, long wallMillis) ->
+          store(workspace, name, bytes, wallMillis);
       case RenamePaper(String workspace, String name, long _, String newName) -> {
         Bytes bytes = Objects.requireNonNull(documents.document(workspace, name)).bytes();
         documents.remove(workspace, name);
-        yield store(workspace, newName, bytes);
+        yield store(workspace, newName, bytes, state.wallMillis());
       }
       case RemovePaper(String workspace, String name, long _) -> {
         documents.remove(workspace, name);
@@ -104,9 +115,9 @@ final class DocumentHandler implements Handler<PaperCommand> {
     };
   }
 
-  private Outcome store(String workspace, String name, Bytes bytes) {
+  private Outcome store(String workspace, String name, Bytes bytes, long wallMillis) {
     long revision = state.position();
-    documents.put(new StoredDocument(workspace, name, revision, state.wallMillis(), bytes));
+    documents.put(new StoredDocument(workspace, name, revision, wallMillis, bytes));
     return new PaperStored(name, revision);
   }
 }

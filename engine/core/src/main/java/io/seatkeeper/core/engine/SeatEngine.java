@@ -183,7 +183,7 @@ public final class SeatEngine {
     copyChart = charts.new Copy();
     removeChart = charts.new Remove();
     archives = new ArchiveHandler(state);
-    placement = new ShardPlacementHandler(state.placements());
+    placement = new ShardPlacementHandler(state.placements(), selectionCheck);
     group = new PlacementGroupMoveHandler(state, changes, activation, endedTokens);
     requestGroups = new CommandPlacementGroupLookup(state);
     shard = new InternalCommandHandler(state, pastHashes);

@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.Command.BeginMove;
 import io.seatkeeper.core.command.Command.FinishMove;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Command.PlacementCommand;
+import io.seatkeeper.core.command.Command.UpdatePlacement;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
 import io.seatkeeper.core.outcome.Outcome.MoveAbandoned;
@@ -14,6 +15,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementTable;
 import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +23,21 @@ import org.jspecify.annotations.Nullable;
 /** Records which shard owns each placement group, and assigns epochs to moves. */
 final class ShardPlacementHandler implements Handler<PlacementCommand> {
   private final ShardPlacementTable placements;
+  private final SelectionCheck check;
 
-  ShardPlacementHandler(ShardPlacementTable placements) {
+  ShardPlacementHandler(ShardPlacementTable placements, SelectionCheck check) {
+    this.check = check;
     this.placements = placements;
   }
 
   @Override
   public @Nullable Outcome check(PlacementCommand command) {
     return switch (command) {
-      case PlaceGroup place -> checkPlace(place);
+      case PlaceGroup place -> checkPlace(place.group(), place.shard(), 1);
       case BeginMove begin -> checkBeginMove(begin);
       case FinishMove finish -> checkFinishMove(finish);
       case AbandonMove abandon -> checkAbandonMove(abandon);
+      case UpdatePlacement update -> checkUpdate(update);
     };
   }
 
@@ -42,6 +47,10 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
       case PlaceGroup place -> {
         placements.place(place.group(), place.shard());
         yield new GroupPlaced(place.group(), place.shard(), 1);
+      }
+      case UpdatePlacement(String group, String shard, long epoch) -> {
+        placements.update(group, shard, epoch);
+        yield new GroupPlaced(group, shard, epoch);
       }
       case BeginMove begin -> {
         long epoch = placements.beginMove(begin.group(), begin.toShard());
@@ -59,14 +68,24 @@ final class ShardPlacementHandler implements Handler<PlacementCommand> {
     };
   }
 
-  private @Nullable Outcome checkPlace(PlaceGroup command) {
-    Refused refused = checkNames(command.group(), command.shard());
+  private @Nullable Outcome checkUpdate(UpdatePlacement command) {
+    Refused refused = check.checkFeature(VersionedFeature.CELL_MOVES);
+    if (refused == null && command.epoch() < 1) {
+      refused = new Refused(Rejection.MALFORMED_COMMAND, "epoch");
+    }
+    return refused == null
+        ? checkPlace(command.group(), command.shard(), command.epoch())
+        : refused;
+  }
+
+  private @Nullable Outcome checkPlace(String group, String shard, long epoch) {
+    Refused refused = checkNames(group, shard);
     if (refused != null) {
       return refused;
     }
-    ShardPlacementView placed = placements.placement(command.group());
+    ShardPlacementView placed = placements.placement(group);
     if (placed != null) {
-      return new GroupPlaced(command.group(), placed.shard(), placed.epoch());
+      return placed.epoch() < epoch ? null : new GroupPlaced(group, placed.shard(), placed.epoch());
     }
     return placements.size() >= Limits.PLACEMENTS
         ? new Refused(Rejection.TOO_MUCH_STATE, "placement groups")

@@ -57,6 +57,11 @@ public final class ShardPlacementTable {
     put(new ShardPlacementSnapshot(group, now.shard(), now.epoch(), "", now.lastEpoch()));
   }
 
+  /** Replaces a placement, and ends any move of it. */
+  public void update(String group, String shard, long epoch) {
+    put(new ShardPlacementSnapshot(group, shard, epoch, "", Math.max(epoch, lastEpoch(group))));
+  }
+
   /** All placements, by group. */
   List<ShardPlacementView> all() {
     return placements.values().stream().map(ShardPlacementSnapshot::view).toList();

@@ -101,6 +101,7 @@ public final class MinimumCommandVersion {
   private static final int TWENTY_FIRST = 21;
   private static final int TWENTY_SECOND = 22;
   private static final int TWENTY_FOURTH = 24;
+  private static final int TWENTY_SIXTH = 26;
 
   private MinimumCommandVersion() {}
 
@@ -129,6 +130,7 @@ public final class MinimumCommandVersion {
       case StorePaper(_, _, _, _) -> EIGHTH;
       case RemovePaper(_, _, _) -> EIGHTH;
       case Command.RenamePaper(_, _, _, _) -> EIGHTEENTH;
+      case Command.CopyPaper(_, _, _, _, _) -> TWENTY_SIXTH;
       case Command.RemoveChartVersion(_, _, _) -> NINETEENTH;
     };
   }
@@ -258,6 +260,7 @@ public final class MinimumCommandVersion {
       case BeginMove(_, _) -> FIRST;
       case FinishMove(_, _) -> FIRST;
       case AbandonMove(_, _) -> FIRST;
+      case Command.UpdatePlacement(_, _, _) -> TWENTY_SIXTH;
     };
   }
 

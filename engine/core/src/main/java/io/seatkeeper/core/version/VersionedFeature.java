@@ -146,7 +146,11 @@ public enum VersionedFeature {
   TICKET_HOLDERS(24),
 
   /** Cells can be added. Older nodes would present their own cell's events as all there are. */
-  CELLS(25);
+  CELLS(25),
+  /** Placement groups move between cells, and every node honours their fences. */
+  CELL_MOVES(26),
+  /** The limits on personal data are set by log entries. */
+  PERSONAL_DATA_LIMITS(26);
 
   private final int since;
 

@@ -211,6 +211,14 @@ final class Samples {
         Command.AbandonMove.class,
         random -> new Command.AbandonMove(text(random), random.nextLong()));
     kinds.put(
+        Command.UpdatePlacement.class,
+        random -> new Command.UpdatePlacement(text(random), text(random), random.nextLong()));
+    kinds.put(
+        Command.CopyPaper.class,
+        random ->
+            new Command.CopyPaper(
+                text(random), text(random), random.nextLong(), bytes(random), random.nextLong()));
+    kinds.put(
         Command.FreezeGroup.class,
         random -> new Command.FreezeGroup(text(random), random.nextLong(), text(random)));
     kinds.put(

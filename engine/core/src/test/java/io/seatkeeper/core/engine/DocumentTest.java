@@ -9,6 +9,7 @@ import io.seatkeeper.core.codec.CommandCodec;
 import io.seatkeeper.core.codec.OutcomeCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.CopyPaper;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
@@ -193,5 +194,19 @@ class DocumentTest {
     assertThat(restored.view().documents("hall", ""))
         .isEqualTo(engine.view().documents("hall", ""));
     assertThat(restored.view().documents("hall", "")).hasSize(2);
+  }
+
+  @Test
+  void shouldKeepTheTimeOfACopiedDocument() {
+    CopyPaper copy = new CopyPaper(WORKSPACE, NAME, 0, FIRST, 1234);
+    shard.rejected(copy, Rejection.BEHAVIOUR_TOO_OLD);
+    shard.done(new SwitchBehaviour(26));
+
+    shard.done(copy);
+
+    assertThat(shard.engine.view().document(WORKSPACE, NAME))
+        .extracting(StoredDocument::storedWallMillis)
+        .isEqualTo(1234L);
+    shard.rejected(copy, Rejection.PAPER_CHANGED);
   }
 }

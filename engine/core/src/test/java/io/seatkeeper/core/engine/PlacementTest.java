@@ -6,6 +6,8 @@ import io.seatkeeper.core.command.Command.AbandonMove;
 import io.seatkeeper.core.command.Command.BeginMove;
 import io.seatkeeper.core.command.Command.FinishMove;
 import io.seatkeeper.core.command.Command.PlaceGroup;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Command.UpdatePlacement;
 import io.seatkeeper.core.outcome.Outcome.GroupPlaced;
 import io.seatkeeper.core.outcome.Outcome.MoveAbandoned;
 import io.seatkeeper.core.outcome.Outcome.MoveBegun;
@@ -84,5 +86,19 @@ class PlacementTest {
     main.rejected(new PlaceGroup("season.first", "s1"), Rejection.MALFORMED_COMMAND);
     main.rejected(new PlaceGroup("season", ""), Rejection.MALFORMED_COMMAND);
     main.rejected(new BeginMove("season", "S2"), Rejection.MALFORMED_COMMAND);
+  }
+
+  @Test
+  void shouldAdoptOnlyALaterMoveOfAnotherCatalogue() {
+    main.rejected(new UpdatePlacement("season", "cell-1", 5), Rejection.BEHAVIOUR_TOO_OLD);
+    main.done(new SwitchBehaviour(26));
+    main.rejected(new UpdatePlacement("season", "cell-1", 0), Rejection.MALFORMED_COMMAND);
+    main.done(new UpdatePlacement("season", "cell-1", 5));
+
+    assertThat(main.done(new UpdatePlacement("season", "cell-2", 5)))
+        .isEqualTo(new GroupPlaced("season", "cell-1", 5));
+    main.done(new UpdatePlacement("season", "s1", 7));
+    assertThat(main.restored().done(new BeginMove("season", "s2")))
+        .isEqualTo(new MoveBegun("season", "s1", "s2", 8));
   }
 }

@@ -222,6 +222,16 @@ final class CatalogueRules {
   }
 
   private Outcome applyDocumentCommand(PaperCommand command) {
+    if (command instanceof Command.CopyPaper copy) {
+      shard.checkBehaviour(26);
+      return applyDocumentCommand(
+          new StorePaper(copy.workspace(), copy.name(), copy.revision(), copy.bytes()),
+          copy.storedWallMillis());
+    }
+    return applyDocumentCommand(command, shard.wallMillis);
+  }
+
+  private Outcome applyDocumentCommand(PaperCommand command, long wallMillis) {
     String name = command.name();
     String workspace = command.workspace();
     String newName = command instanceof Command.RenamePaper rename ? rename.newName() : name;
@@ -245,13 +255,13 @@ final class CatalogueRules {
     shard.documents.remove(there);
     if (command instanceof StorePaper store) {
       shard.documents.add(
-          new StoredDocument(workspace, name, shard.position, shard.wallMillis, store.bytes()));
+          new StoredDocument(workspace, name, shard.position, wallMillis, store.bytes()));
       return new Outcome.PaperStored(name, shard.position);
     }
     if (command instanceof Command.RenamePaper && there != null) {
       shard.documents.remove(shard.document(workspace, newName));
       shard.documents.add(
-          new StoredDocument(workspace, newName, shard.position, shard.wallMillis, there.bytes()));
+          new StoredDocument(workspace, newName, shard.position, wallMillis, there.bytes()));
       return new Outcome.PaperStored(newName, shard.position);
     }
     return new Outcome.PaperRemoved(name);

@@ -79,7 +79,8 @@ public final class NaiveShard extends NaiveView {
   final TicketRules ticketRules =
       new TicketRules(this, releaseRules, offerRules, orderRules.correctionRules);
   private final WaitingRoomRules waitingRoomRules = new WaitingRoomRules(this, saleRules);
-  private final ShardPlacementRules placementRules = new ShardPlacementRules(this::beginChange);
+  private final ShardPlacementRules placementRules =
+      new ShardPlacementRules(this::beginChange, this::checkBehaviour);
   final ArchiveRules archiveRules = new ArchiveRules(this);
   ArchiveOracle oracle = ArchiveOracle.PLACEHOLDERS;
   int firstEvent = 1;

@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.Command.BeginMove;
 import io.seatkeeper.core.command.Command.FinishMove;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Command.PlacementCommand;
+import io.seatkeeper.core.command.Command.UpdatePlacement;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementView;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Model rules for assigning placement groups to shards. */
@@ -21,6 +23,7 @@ public final class ShardPlacementRules {
   private static final String SHARD = "[a-z0-9][a-z0-9-]{0,31}";
 
   private final Runnable beginChange;
+  private final IntConsumer checkBehaviour;
   private final SortedMap<String, Placement> placements = new TreeMap<>();
 
   /** One group: where it is, where it goes, and which epochs it was given so far. */
@@ -40,7 +43,8 @@ public final class ShardPlacementRules {
   }
 
   /** {@code beginChange} runs before each change, and may still reject the command. */
-  public ShardPlacementRules(Runnable beginChange) {
+  public ShardPlacementRules(Runnable beginChange, IntConsumer checkBehaviour) {
+    this.checkBehaviour = checkBehaviour;
     this.beginChange = beginChange;
   }
 
@@ -50,6 +54,7 @@ public final class ShardPlacementRules {
       case BeginMove begin -> beginMove(begin);
       case FinishMove finish -> finishMove(finish);
       case AbandonMove abandon -> abandonMove(abandon);
+      case UpdatePlacement update -> update(update);
     };
   }
 
@@ -60,6 +65,22 @@ public final class ShardPlacementRules {
       beginChange.run();
       placement = new Placement(command.shard());
       placements.put(command.group(), placement);
+    }
+    return new Outcome.GroupPlaced(command.group(), placement.on, placement.epoch);
+  }
+
+  private Outcome update(UpdatePlacement command) {
+    checkBehaviour.accept(26);
+    ModelRejection.throwIf(command.epoch() < 1, Rejection.MALFORMED_COMMAND, "epoch");
+    checkNames(command.group(), command.shard());
+    Placement placement = placements.get(command.group());
+    if (placement == null || placement.epoch < command.epoch()) {
+      beginChange.run();
+      placement = placements.computeIfAbsent(command.group(), _ -> new Placement(command.shard()));
+      placement.on = command.shard();
+      placement.epoch = command.epoch();
+      placement.movingTo = null;
+      placement.lastEpoch = Math.max(placement.lastEpoch, command.epoch());
     }
     return new Outcome.GroupPlaced(command.group(), placement.on, placement.epoch);
   }

@@ -162,6 +162,9 @@ final class EventCommandGenerator {
     long revision = random.chance(80) ? PaperCommand.ANY_REVISION : random.oneOf(0L, 7L);
     Bytes bytes = Bytes.copyOf(new byte[random.between(0, 40)]);
     StorePaper store = new StorePaper(workspace, name, revision, bytes);
+    if (random.chance(10)) {
+      return List.of(new Command.CopyPaper(workspace, name, revision, bytes, random.between(0, 9)));
+    }
     if (random.chance(25)) {
       String newName = random.oneOf("drawing/hall", "deleted/7.show", "Not possible");
       return List.of(store, new Command.RenamePaper(workspace, name, revision, newName));

@@ -25,9 +25,10 @@ final class ShardPlacementCommandGenerator {
       return random.chance(80) ? new PlaceGroup(group, to) : new BeginMove(group, to);
     }
     long epoch = random.chance(80) ? placed.movingEpoch() : placed.epoch() + random.between(-1, 2);
-    return switch (random.between(1, 4)) {
+    return switch (random.between(1, 5)) {
       case 1 -> new FinishMove(group, epoch);
       case 2 -> new AbandonMove(group, epoch);
+      case 3 -> new Command.UpdatePlacement(group, to, placed.epoch() + random.between(-1, 3));
       default -> new BeginMove(group, to);
     };
   }
