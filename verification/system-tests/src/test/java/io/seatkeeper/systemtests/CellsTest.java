@@ -28,13 +28,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.FileVisitResult;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,36 +112,10 @@ class CellsTest {
 
     assertThat(column(eu.post("/v1/people/search", "{\"text\":\"resident@example.org\"}"), "event"))
         .containsExactly("resident");
-    assertThat(filesWith("us1", "resident@example.org")).isNotEmpty();
-    assertThat(filesWith("eu1", "resident@example.org")).isEmpty();
+    assertThat(cells.filesWith("us1", "resident@example.org")).isNotEmpty();
+    assertThat(cells.filesWith("eu1", "resident@example.org")).isEmpty();
     cells.backUp(eu, "eu-backup");
-    assertThat(filesWith("eu-backup", "resident@example.org")).isEmpty();
-  }
-
-  private List<Path> filesWith(String node, String text) throws IOException {
-    List<Path> found = new ArrayList<>();
-    Files.walkFileTree(
-        cells.folder.resolve(node),
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-              throws IOException {
-            try {
-              if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
-                found.add(file);
-              }
-            } catch (NoSuchFileException _) {
-              // The running node has replaced it.
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path file, IOException failure) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return found;
+    assertThat(cells.filesWith("eu-backup", "resident@example.org")).isEmpty();
   }
 
   @Test

@@ -106,6 +106,7 @@ class ModuleArrowsTest {
           "shop.resale",
           "shop.buyers",
           "admin.cells",
+          "admin.moves",
           "admin.cluster",
           "admin.health",
           "admin.imports",

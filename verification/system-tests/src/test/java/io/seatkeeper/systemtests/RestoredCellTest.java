@@ -89,4 +89,20 @@ class RestoredCellTest {
     assertThat(column(cells.eu.get("/v1/events"), "key")).containsExactly("early");
     succeeded(cells.eu.get("/v1/receipts.csv"));
   }
+
+  @Test
+  void shouldGiveUpAGroupThatLeftAfterTheBackup() throws Exception {
+    TestShop shop = open(cells.eu, "west", "america");
+    Path backup = cells.backUp(cells.us, "backup");
+    cells.eu.moveToCell("west", "default");
+    Opened order = shop.buy("Stalls-A-1");
+    cells.us.close();
+    cells.us = cells.restore(backup, "us2", "america", "us");
+
+    TwoCells.attach(cells.us);
+    cells.awaitConnected();
+
+    assertThat(shop.on(cells.us).orderOf("Stalls-A-1")).isEqualTo(order.order());
+    assertThat(column(cells.us.get("/v1/events"), "key")).containsExactly("early", "west");
+  }
 }

@@ -8,6 +8,8 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.tls.TlsFiles;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMove.Phase;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
@@ -22,7 +24,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -129,7 +137,7 @@ final class TwoCells implements AutoCloseable {
   }
 
   void cut() {
-    links.forEach(SlowLink::cut);
+    cutLinks();
     for (TestServer node : List.of(eu, us)) {
       Until.holds(
           "the cut is noticed",
@@ -198,5 +206,41 @@ final class TwoCells implements AutoCloseable {
     eu.close();
     links.forEach(SlowLink::close);
     smtp.close();
+  }
+
+  List<Path> filesWith(String node, String text) throws IOException {
+    List<Path> found = new ArrayList<>();
+    Files.walkFileTree(
+        folder.resolve(node),
+        new SimpleFileVisitor<>() {
+          @Override
+          public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
+              throws IOException {
+            try {
+              if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                found.add(file);
+              }
+            } catch (NoSuchFileException _) {
+              // The running node has replaced it.
+            }
+            return FileVisitResult.CONTINUE;
+          }
+
+          @Override
+          public FileVisitResult visitFileFailed(Path file, IOException failure) {
+            return FileVisitResult.CONTINUE;
+          }
+        });
+    return found;
+  }
+
+  /** Does not wait until the cells notice. */
+  void cutLinks() {
+    links.forEach(SlowLink::cut);
+  }
+
+  static Phase phaseIn(TestServer node, String group) {
+    CellMove move = node.shard().read(view -> CellMove.readFrom(view, group));
+    return move == null ? Phase.HOME : move.phase();
   }
 }

@@ -21,6 +21,13 @@ public final class CellAttachment {
   private final CellRegistry registry;
   private final ShardRouter router;
   private volatile @Nullable Steps steps;
+  private volatile HomeUpdate homes = _ -> {};
+
+  /** Learns of the moves that followed the restore point. */
+  @FunctionalInterface
+  public interface HomeUpdate {
+    void learnFrom(Cell other) throws InterruptedException;
+  }
 
   /**
    * The part of attaching that concerns the stored data. Failures throw {@link
@@ -48,6 +55,10 @@ public final class CellAttachment {
     steps = ofData;
   }
 
+  public void setHomeUpdate(HomeUpdate update) {
+    homes = update;
+  }
+
   private byte[] attach() throws InterruptedException {
     Steps data = steps;
     CellDirectory directory = router.cells();
@@ -60,6 +71,7 @@ public final class CellAttachment {
         directory.isPrimary() ? directory.without(own).active() : List.of(directory.primary())) {
       Cell current = introduce(own, other);
       registry.replace(current);
+      homes.learnFrom(current);
       if (directory.isPrimary()) {
         data.recoverFrom(current);
       }

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -40,7 +41,11 @@ public final class CellRegistry implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String UNNAMED = "default";
 
+  /** Followed by a number that is never reused, because events that have moved away keep theirs. */
+  private static final String REMOVED = "log/removed-cell.";
+
   private final NodeIdentity identity;
+  private final CellOperations operations;
   private final CellAttachment attachment;
   private final ClusterConfig config;
   private final Replica catalogue;
@@ -78,6 +83,7 @@ public final class CellRegistry implements AutoCloseable {
     service.registerBlocking(PeerMethod.ADD_CELL, request -> add(new PeerReader(request)));
     service.registerBlocking(PeerMethod.REMOVE_CELL, request -> remove(new PeerReader(request)));
     this.attachment = new CellAttachment(this, router, service);
+    this.operations = new CellOperations(router, channels, service);
   }
 
   /**
@@ -101,6 +107,10 @@ public final class CellRegistry implements AutoCloseable {
 
   public CellAttachment attachment() {
     return attachment;
+  }
+
+  public CellOperations operations() {
+    return operations;
   }
 
   public UUID clusterId() {
@@ -237,9 +247,14 @@ public final class CellRegistry implements AutoCloseable {
     }
     Cell cell = directory.find(name).orElse(null);
     if (cell == null) {
+      Set<String> removed = new ClusterDocuments(catalogue.shard()).read(REMOVED).keySet();
       int number =
           IntStream.range(1, Cell.MAX_CELLS)
-              .filter(each -> directory.find(each).isEmpty() && !hasGroups(each))
+              .filter(
+                  each ->
+                      directory.find(each).isEmpty()
+                          && !hasGroups(each)
+                          && !removed.contains(Integer.toString(each)))
               .findFirst()
               .orElseThrow(
                   () ->
@@ -300,11 +315,16 @@ public final class CellRegistry implements AutoCloseable {
       throw new PeerRefusedException(
           "The cell "
               + name
-              + " is the home of events: see 'admin groups'. To give them up for good, add"
-              + " --force.");
+              + " is the home of events: see 'admin groups'. Retire it first. To give them up for"
+              + " good, add --force.");
     }
-    if (channels.isAttached() && channels.isLed(cell)) {
+    if (channels.isAttached()
+        && channels.isLed(cell)
+        && (hasGroups(cell.number()) || !operations.isRetiring(cell))) {
       throw new PeerRefusedException("The cell " + name + " is running. Stop its nodes first.");
+    }
+    if (cell.active()) {
+      new ClusterDocuments(catalogue.shard()).store(REMOVED + cell.number(), name);
     }
     store(directory.without(cell));
     return new byte[0];

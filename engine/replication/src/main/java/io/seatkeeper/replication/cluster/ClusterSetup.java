@@ -40,6 +40,7 @@ public final class ClusterSetup implements AutoCloseable {
   private static final long REPORT_MILLIS = 3_000;
   private static final long GROUPS_MILLIS = 10_000;
   private static final long MOVE_MILLIS = 70_000;
+  private static final long CELL_MOVE_MILLIS = 1_800_000;
   private static final long BEHAVIOUR_MILLIS = 20_000;
 
   private final NodeConfig config;
@@ -131,7 +132,7 @@ public final class ClusterSetup implements AutoCloseable {
             .text(cluster.locality().cell())
             .text(cluster.region())
             .text(cluster.address());
-    Cell cell = Cell.parse(callPrimaryCell(PeerMethod.ADD_CELL, request).text());
+    Cell cell = Cell.parse(callCell("", PeerMethod.ADD_CELL, request).text());
     boolean founds = !cell.active() && cell.addresses().equals(List.of(cluster.address()));
     return new NodeIdentity(
         UUID.randomUUID(),
@@ -216,7 +217,7 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws PeerRefusedException when that is not possible, saying why
    */
   public void removeCell(String name, boolean force) {
-    callPrimaryCell(PeerMethod.REMOVE_CELL, new PeerWriter().text(name).bool(force));
+    callCell("", PeerMethod.REMOVE_CELL, new PeerWriter().text(name).bool(force));
   }
 
   /** Makes this restored cell take its predecessor's place among the cells. */
@@ -225,8 +226,33 @@ public final class ClusterSetup implements AutoCloseable {
         peers.call(catalogueLeader(), PeerMethod.ATTACH_CELL, new byte[0], MOVE_MILLIS));
   }
 
-  private PeerReader callPrimaryCell(PeerMethod method, PeerWriter request) {
-    List<PeerStatus> nodes = discover("").requireNodes();
+  /**
+   * Moves a placement group to a cell, wherever it is, and waits until it is active there.
+   *
+   * @throws PeerRefusedException when that is not possible, saying why
+   */
+  public void moveToCell(String group, String cell) {
+    String home = cluster.locality().cell();
+    for (int asked = 0; asked < Cell.MAX_CELLS; asked++) {
+      home =
+          callCell(home, PeerMethod.MOVE_TO_CELL, new PeerWriter().text(group).text(cell)).text();
+      if (home.isEmpty()) {
+        return;
+      }
+    }
+    throw new PeerRefusedException("The cells do not agree yet where the group is. Try again.");
+  }
+
+  /** Starts or cancels a cell's retirement, and describes its progress. */
+  public String retireCell(String name, boolean retiring) {
+    return callCell(name, PeerMethod.RETIRE_CELL, new PeerWriter().bool(retiring)).text();
+  }
+
+  /**
+   * @param cell empty for the primary cell
+   */
+  private PeerReader callCell(String cell, PeerMethod method, PeerWriter request) {
+    List<PeerStatus> nodes = discover(cell).requireNodes();
     int needed = VersionedFeature.CELLS.sinceVersion();
     if (nodes.stream()
         .flatMap(node -> node.groups().stream().limit(1))
@@ -237,7 +263,11 @@ public final class ClusterSetup implements AutoCloseable {
     }
     return new PeerReader(
         OperatorCommandRouter.awaitResponse(
-            peers.call(catalogueLeader(nodes), method, request.toBytes(), MOVE_MILLIS)));
+            peers.call(
+                catalogueLeader(nodes),
+                method,
+                request.toBytes(),
+                method == PeerMethod.MOVE_TO_CELL ? CELL_MOVE_MILLIS : MOVE_MILLIS)));
   }
 
   /**

@@ -85,7 +85,13 @@ public enum PeerMethod {
   ATTACH_CELL(36, Lane.OTHER),
 
   /** Exchanges directory entries between a restored cell and another. */
-  INTRODUCE_CELL(37, Lane.OTHER);
+  INTRODUCE_CELL(37, Lane.OTHER),
+
+  /** Moves a placement group to another cell. Sent to the leader of its cell's catalogue. */
+  MOVE_TO_CELL(38, Lane.OTHER),
+
+  /** Starts or cancels a cell's retirement. Sent to its own catalogue's leader. */
+  RETIRE_CELL(39, Lane.OTHER);
 
   private static final Map<Byte, PeerMethod> BY_NUMBER =
       Stream.of(values()).collect(Collectors.toUnmodifiableMap(PeerMethod::number, each -> each));

@@ -56,8 +56,12 @@ public record Cell(
 
   /** The cell that a placement refers to; empty if it names a local shard. */
   public static OptionalInt ofPlacement(@Nullable ShardPlacementView placement) {
-    return placement != null && placement.shard().startsWith(PLACEMENT_PREFIX)
-        ? OptionalInt.of(Integer.parseInt(placement.shard().substring(PLACEMENT_PREFIX.length())))
+    return ofShard(placement == null ? null : placement.shard());
+  }
+
+  public static OptionalInt ofShard(@Nullable String name) {
+    return name != null && name.startsWith(PLACEMENT_PREFIX)
+        ? OptionalInt.of(Integer.parseInt(name.substring(PLACEMENT_PREFIX.length())))
         : OptionalInt.empty();
   }
 

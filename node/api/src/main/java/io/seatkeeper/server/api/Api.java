@@ -5,6 +5,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
 import io.seatkeeper.server.api.admin.idempotency.IdempotencyCache;
+import io.seatkeeper.server.api.admin.moves.CellMover;
 import io.seatkeeper.server.api.admin.restore.Quarantine;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -67,7 +68,11 @@ public final class Api implements AutoCloseable {
                 .toList());
     idempotency =
         new IdempotencyCache(
-            context.shards(), context.events(), context.dispatcher(), context.time());
+            context.shards(),
+            context.events(),
+            context.dispatcher(),
+            context.time(),
+            context.cells().moves());
     eviction = idempotency.start(context.scheduler());
   }
 
@@ -132,6 +137,10 @@ public final class Api implements AutoCloseable {
 
   public GlobalDataReplicator replicator() {
     return features.replicator();
+  }
+
+  public CellMover cellMover() {
+    return features.cellMover();
   }
 
   public EventDirectory events() {

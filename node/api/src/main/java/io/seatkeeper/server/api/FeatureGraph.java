@@ -8,6 +8,8 @@ import io.seatkeeper.server.api.admin.events.EventsFeature;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
 import io.seatkeeper.server.api.admin.imports.ListImportsFeature;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
+import io.seatkeeper.server.api.admin.moves.CellMover;
+import io.seatkeeper.server.api.admin.moves.MovesFeature;
 import io.seatkeeper.server.api.admin.restore.RestoreFeature;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioFeature;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
@@ -46,6 +48,7 @@ import java.util.List;
 final class FeatureGraph {
 
   private final EventDetailsFeature details;
+  private final MovesFeature moves;
   private final CellsFeature cells;
   private final CustomTextsFeature texts;
   private final PaymentsFeature payments;
@@ -266,6 +269,14 @@ final class FeatureGraph {
     StaffFeature staff =
         register(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
     register(new NodeFeature(context, keys, condition, staff.login()));
+    moves =
+        register(
+            new MovesFeature(
+                context,
+                StoredData.KINDS,
+                features.stream().flatMap(feature -> feature.moveParticipants().stream()).toList(),
+                cells.replicator(),
+                changes::latestCursor));
   }
 
   private <T extends ApiFeature> T register(T feature) {
@@ -295,5 +306,9 @@ final class FeatureGraph {
 
   GlobalDataReplicator replicator() {
     return cells.replicator();
+  }
+
+  CellMover cellMover() {
+    return moves.mover();
   }
 }

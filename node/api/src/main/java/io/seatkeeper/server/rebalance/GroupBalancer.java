@@ -1,9 +1,5 @@
 package io.seatkeeper.server.rebalance;
 
-import io.seatkeeper.core.command.GroupState;
-import io.seatkeeper.core.command.SaleSchedule;
-import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.coordination.AddedShards;
@@ -26,7 +22,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,12 +47,6 @@ public final class GroupBalancer {
   private static final Duration TIME_LIMIT = Duration.ofDays(1);
 
   private static final Duration QUIET = Duration.ofSeconds(30);
-  private static final Duration BEFORE_ON_SALE = Duration.ofHours(1);
-
-  /** Copying a group blocks both shards, so larger ones are left to the operator. */
-  private static final int MAX_ORDERS = 10_000;
-
-  private static final int MAX_OBJECTS = 200_000;
 
   private final Node node;
   private final PlacementGroupMover mover;
@@ -65,13 +54,7 @@ public final class GroupBalancer {
   private final TimeSource time;
   private final ClusterDocuments documents;
   private final Set<String> skipped = new HashSet<>();
-  private Map<Activity, Long> unchangedSinceNanos = Map.of();
-
-  /**
-   * @param version grows with every change of the group's events
-   * @param expectsBuyers whether an event has a waiting room, or goes on sale soon
-   */
-  private record Activity(Group group, long version, long objects, boolean expectsBuyers) {}
+  private Map<GroupActivity, Long> unchangedSinceNanos = Map.of();
 
   public GroupBalancer(Node node, PlacementGroupMover mover, BooleanSupplier allowed) {
     this.node = node;
@@ -119,17 +102,18 @@ public final class GroupBalancer {
     if (!node.shard().isLedHere() || !isRebalancing()) {
       skipped.clear();
       unchangedSinceNanos = Map.of();
-    } else if (isStable(shards) && !moveOne(shards)) {
+    } else if (allowed.getAsBoolean() && isStable(node) && !moveOne(shards)) {
       documents.store(BALANCED, shards.getLast().name());
       LOG.info("The groups are balanced over {} shards", shards.size());
     }
   }
 
-  private boolean isStable(List<Shard> shards) {
+  /** Whether no backup, upgrade, drain or move is in progress, and all shards are ready. */
+  public static boolean isStable(Node node) {
+    List<Shard> shards = node.router().eventShards();
     List<PeerStatus> nodes =
         node.cluster().map(each -> each.adminClient().reachableNodes()).orElse(List.of());
-    return allowed.getAsBoolean()
-        && !node.isBackingUp()
+    return !node.isBackingUp()
         && nodes.stream().map(PeerStatus::build).distinct().count() == 1
         && nodes.stream().noneMatch(PeerStatus::draining)
         && AddedShards.acceptingEvents(node.router()).equals(shards)
@@ -139,12 +123,12 @@ public final class GroupBalancer {
 
   /** Returns false if no move would help, not even that of a busy group. */
   private boolean moveOne(List<Shard> shards) throws InterruptedException {
-    Map<Group, Activity> groups = observeActivity(shards);
+    Map<Group, GroupActivity> groups = observeActivity(shards);
     skipped.addAll(pinnedGroups());
     Set<Integer> reserved =
-        groups.values().stream()
-            .filter(Activity::expectsBuyers)
-            .map(each -> each.group.shard())
+        groups.entrySet().stream()
+            .filter(each -> each.getValue().expectsBuyers())
+            .map(each -> each.getKey().shard())
             .collect(Collectors.toSet());
     List<Move> moves =
         new GroupBalancePlan(shards.size(), List.copyOf(groups.keySet()))
@@ -152,9 +136,9 @@ public final class GroupBalancer {
                 .filter(move -> !skipped.contains(move.group().name()))
                 .toList();
     for (Move move : moves) {
-      Activity activity = Objects.requireNonNull(groups.get(move.group()));
+      GroupActivity activity = Objects.requireNonNull(groups.get(move.group()));
       long since = Objects.requireNonNull(unchangedSinceNanos.get(activity));
-      if (!activity.expectsBuyers
+      if (!activity.expectsBuyers()
           && !reserved.contains(move.to())
           && time.nanos() - since >= QUIET.toNanos()) {
         move(activity, shards.get(move.group().shard()), shards.get(move.to()));
@@ -164,10 +148,9 @@ public final class GroupBalancer {
     return !moves.isEmpty();
   }
 
-  private void move(Activity activity, Shard from, Shard to) throws InterruptedException {
-    String group = activity.group.name();
-    if (activity.objects > MAX_OBJECTS
-        || from.read(view -> view.indexes().ordersOfGroup(group).size()) > MAX_ORDERS) {
+  private void move(GroupActivity activity, Shard from, Shard to) throws InterruptedException {
+    String group = activity.name();
+    if (!activity.isSmall(from)) {
       skipped.add(group);
       LOG.info("Group {} is too large to move automatically; use 'admin move'", group);
       return;
@@ -183,43 +166,16 @@ public final class GroupBalancer {
     }
   }
 
-  private Map<Group, Activity> observeActivity(List<Shard> shards) {
-    Map<Group, Activity> groups = new LinkedHashMap<>();
-    Map<Activity, Long> since = new HashMap<>();
+  private Map<Group, GroupActivity> observeActivity(List<Shard> shards) {
+    Map<Group, GroupActivity> groups = new LinkedHashMap<>();
+    Map<GroupActivity, Long> since = new HashMap<>();
     for (Shard shard : shards) {
-      for (Activity activity : shard.read(view -> activities(view, shards.indexOf(shard)))) {
-        groups.put(activity.group, activity);
+      for (GroupActivity activity : GroupActivity.readFrom(shard, time.millis())) {
+        groups.put(new Group(activity.name(), shards.indexOf(shard), activity.events()), activity);
         since.put(activity, unchangedSinceNanos.getOrDefault(activity, time.nanos()));
       }
     }
     unchangedSinceNanos = since;
     return groups;
-  }
-
-  /** The newest groups first, because they have the most left to sell. */
-  private List<Activity> activities(ShardView view, int shard) {
-    return view.residentEvents().reversed().stream()
-        .filter(event -> view.group(event.group()).state() == GroupState.ACTIVE)
-        .collect(Collectors.groupingBy(EventView::group, LinkedHashMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .map(
-            events ->
-                new Activity(
-                    new Group(events.getFirst().group(), shard, events.size()),
-                    events.stream().mapToLong(EventView::version).sum(),
-                    events.stream().mapToLong(event -> event.venue().objectCount()).sum(),
-                    events.stream().anyMatch(this::expectsBuyers)))
-        .toList();
-  }
-
-  private boolean expectsBuyers(EventView event) {
-    SaleSchedule schedule = event.sale().schedule();
-    long now = time.millis();
-    return (event.room() != null && event.room().settings().on())
-        || Stream.concat(
-                Stream.of(schedule.onSaleWallMillis()),
-                schedule.presales().stream().map(SaleSchedule.PresaleWindow::fromWallMillis))
-            .anyMatch(opens -> opens >= now && opens - now < BEFORE_ON_SALE.toMillis());
   }
 }

@@ -22,6 +22,7 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
@@ -126,7 +127,15 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
       throw new PeerRefusedException(
           "Group "
               + group
-              + " is in another cell. Groups move only between the shards of their cell.");
+              + " is in another cell. Use the configuration of one of its nodes, or --to-cell.");
+    }
+    // The group may have left in the lost history, with an epoch that this move would overtake.
+    CellMove latest = shards.catalogue().read(view -> CellMove.readFrom(view, group));
+    if ((latest != null && !latest.phase().isSettled())
+        || (shards.cells().isDivided()
+            && shards.cells().own().incarnation() != to.status().incarnation())) {
+      throw new PeerRefusedException(
+          "The group is moving between cells, or this cell was restored and is not attached.");
     }
     Shard from = placed == null ? null : shards.named(placed.shard());
     for (Shard shard : from == null ? List.of(to) : List.of(from, to)) {
@@ -162,7 +171,9 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
       List<ShardPlacementView> moving =
           shards.catalogue().read(view -> view.indexes().movingPlacements());
       for (ShardPlacementView each : moving) {
-        driveMove(each);
+        if (Cell.ofShard(each.movingTo()).isEmpty()) {
+          driveMove(each);
+        }
       }
     } catch (ShardException e) {
       LOG.info("Could not advance group moves; will retry: {}", e.getMessage());
@@ -216,7 +227,9 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
     for (Shard shard : shards.eventShards()) {
       for (PlacementGroupView known : shard.read(ShardView::groups)) {
         ShardPlacementView placed = placement(known.group());
-        if (placed != null && PlacementGroupMove.isLeftover(known, shard, placed)) {
+        if (placed != null
+            && Cell.ofShard(known.toShard()).isEmpty()
+            && PlacementGroupMove.isLeftover(known, shard, placed)) {
           submit(shard, new ForgetGroup(known.group(), known.epoch()));
           steps.onStepDone(PlacementGroupMoveStep.FORGOTTEN);
         }

@@ -1,8 +1,10 @@
 package io.seatkeeper.server.network;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** Compresses bytes in memory. */
@@ -17,5 +19,13 @@ public final class Gzip {
       throw new UncheckedIOException(e);
     }
     return bytes.toByteArray();
+  }
+
+  public static byte[] decompress(byte[] compressed) {
+    try (GZIPInputStream gzip = new GZIPInputStream(new ByteArrayInputStream(compressed))) {
+      return gzip.readAllBytes();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

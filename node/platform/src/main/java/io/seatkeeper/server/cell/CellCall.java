@@ -5,9 +5,11 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,28 +54,47 @@ public final class CellCall<Q extends Record, R extends Record> {
   public R onPrimary(Q request) throws InterruptedException {
     CellDirectory directory = cells.directory();
     boolean here = !directory.isDivided() || (directory.isPrimary() && cells.isCatalogueLedHere());
-    return here ? handler.handle(request) : send(directory.primary(), request);
+    return here ? handler.handle(request) : send(directory.primary(), request).value;
   }
 
   /**
    * Runs on this node if it is in the cell, and otherwise on the leader of the cell's catalogue.
    */
   public R on(Cell cell, Q request) throws InterruptedException {
+    return call(cell, request).value;
+  }
+
+  /**
+   * @param settledMillis see {@link CellMoves#settledMillis}
+   */
+  private record Response<R>(R value, long settledMillis) {}
+
+  private Response<R> call(Cell cell, Q request) throws InterruptedException {
     return cell.number() == cells.directory().self()
-        ? handler.handle(request)
+        ? new Response<>(handler.handle(request), cells.moves().settledMillis())
         : send(cell, request);
   }
 
-  /** Runs in every cell that may have events. */
+  /** Runs in every cell that may have events, and again if a group has moved meanwhile. */
   public List<R> onAll(Q request) throws InterruptedException {
     if (!cells.directory().isDivided()) {
       return List.of(handler.handle(request));
     }
-    List<R> responses = new ArrayList<>();
-    for (Cell cell : cells.directory().active()) {
-      responses.add(on(cell, request));
-    }
-    return responses;
+    TimeSource time = cells.time();
+    long deadline = time.nanos() + CellMoves.PATIENCE.toNanos();
+    do {
+      long beganNanos = time.nanos();
+      List<Response<R>> responses = new ArrayList<>();
+      for (Cell cell : cells.directory().active()) {
+        responses.add(call(cell, request));
+      }
+      long elapsedMillis = Duration.ofNanos(time.nanos() - beganNanos).toMillis();
+      if (responses.stream().allMatch(each -> each.settledMillis >= elapsedMillis)) {
+        return responses.stream().map(Response::value).toList();
+      }
+      time.sleep(CellMoves.RETRY_INTERVAL);
+    } while (time.nanos() - deadline < 0);
+    throw CellMoves.unsettled();
   }
 
   /** Runs in several cells at once, and omits those that fail. For hints and notifications only. */
@@ -93,7 +114,7 @@ public final class CellCall<Q extends Record, R extends Record> {
     return responses;
   }
 
-  private R send(Cell cell, Q request) throws InterruptedException {
+  private Response<R> send(Cell cell, Q request) throws InterruptedException {
     byte[] message = cells.registry().channels().call(cell, name, encode(requestType, request));
     if (message == null) {
       throw Cells.unavailable(cell).toException();
@@ -102,13 +123,19 @@ public final class CellCall<Q extends Record, R extends Record> {
     if (!response.bool()) {
       throw Json.lenientType(Problem.class).fromJson(response.bytes()).toException();
     }
-    return decode(responseType, response.bytes());
+    return new Response<>(
+        decode(responseType, response.bytes()),
+        response.hasMore() ? response.number() : Long.MAX_VALUE);
   }
 
   byte[] handle(byte[] request) throws InterruptedException {
     try {
       R response = handler.handle(decode(requestType, request));
-      return new PeerWriter().bool(true).bytes(encode(responseType, response)).toBytes();
+      return new PeerWriter()
+          .bool(true)
+          .bytes(encode(responseType, response))
+          .number(cells.moves().settledMillis())
+          .toBytes();
     } catch (PeerRefusedException notLeader) {
       throw notLeader;
     } catch (RuntimeException e) {

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.cell.CellRegistry;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -17,14 +18,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Cells {
   private final ShardRouter shards;
+  private final CellMoves moves;
+  private final TimeSource time;
   private final @Nullable CellRegistry registry;
 
   /**
    * @param registry null for a standalone node
    */
-  public Cells(ShardRouter shards, @Nullable CellRegistry registry) {
+  public Cells(ShardRouter shards, @Nullable CellRegistry registry, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.registry = registry;
+    this.moves = new CellMoves(shards, time);
   }
 
   /** Does not block. */
@@ -41,6 +46,14 @@ public final class Cells {
                         ProblemCode.NOT_CAUGHT_UP,
                         "The event's cell was removed, or this node does not know it yet.")
                     .toException());
+  }
+
+  public CellMoves moves() {
+    return moves;
+  }
+
+  TimeSource time() {
+    return time;
   }
 
   public boolean isStandalone() {

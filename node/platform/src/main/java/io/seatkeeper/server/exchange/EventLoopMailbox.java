@@ -68,7 +68,7 @@ public final class EventLoopMailbox implements Executor {
   }
 
   /** Runs {@code task} on the loop after a while. On the loop only. */
-  void schedule(long millis, Runnable task) {
+  public void schedule(long millis, Runnable task) {
     context.owner().setTimer(millis, _ -> task.run());
   }
 

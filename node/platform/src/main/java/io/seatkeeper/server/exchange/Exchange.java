@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -39,6 +40,7 @@ public final class Exchange {
   private ReceivedBody body = ReceivedBody.NONE;
   private @Nullable Consumer<ApiResponse> interceptor;
   private BackgroundBudget.@Nullable Share budget;
+  private @Nullable Predicate<Problem> retry;
   private boolean responded;
   private @Nullable String requestId;
 
@@ -212,7 +214,7 @@ public final class Exchange {
    * @throws io.seatkeeper.server.problem.ProblemException if that budget is exhausted
    */
   public void countAsQueueJoin() {
-    if (!pipeline.tryCountAsQueueJoin()) {
+    if (!progress.isQueueJoin() && !pipeline.tryCountAsQueueJoin()) {
       throw Problems.overloaded(1).toException();
     }
     progress.markQueueJoin();
@@ -243,7 +245,9 @@ public final class Exchange {
   }
 
   public void reject(Problem problem) {
-    if (claimResponse()) {
+    if (retry != null && !responded && retry.test(problem)) {
+      interceptor = null;
+    } else if (claimResponse()) {
       pipeline.writeResponse(this, problem);
     }
   }
@@ -287,6 +291,11 @@ public final class Exchange {
       throw new IllegalStateException("response already sent");
     }
     return pipeline.onProxied(this);
+  }
+
+  /** Offers each error to a step, which returns true if it will handle the request again. */
+  public void retryOn(Predicate<Problem> step) {
+    retry = step;
   }
 
   private boolean claimResponse() {

@@ -1,12 +1,14 @@
 package io.seatkeeper.server.lifecycle;
 
 import io.seatkeeper.core.command.ArchiveCommand.ArchiveDocuments;
+import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The declared kinds of stored data. During a rolling upgrade, a node may also meet kinds of a
@@ -57,5 +59,15 @@ public record DataKinds(List<DocumentKind<?>> documents, List<PersonalDataKind<?
 
   public boolean isGlobal(String documentName) {
     return kindOf(documentName).filter(kind -> kind.location() == Location.GLOBAL).isPresent();
+  }
+
+  /** The placement group of a personal record; null for none. */
+  public @Nullable String groupOf(String kind, String key, Bytes content) {
+    for (PersonalDataKind<?> each : personalData) {
+      if (each.name().equals(kind)) {
+        return each.group().of(key, content);
+      }
+    }
+    return null;
   }
 }

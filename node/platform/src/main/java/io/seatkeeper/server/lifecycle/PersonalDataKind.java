@@ -11,18 +11,11 @@ import io.seatkeeper.server.json.Json;
  * @param name stored and exported, so it never changes
  */
 public record PersonalDataKind<T extends Record>(
-    String name, Class<T> type, BelongsTo owner, Location location, OnGoLive onGoLive) {
-
-  /** The entity that a record belongs to. */
-  public enum BelongsTo {
-    ORDER,
-    EVENT,
-    WORKSPACE
-  }
+    String name, Class<T> type, RecordGroup group, Location location, OnGoLive onGoLive) {
 
   /** The same kind, for those of its records that have another type. */
   public <U extends Record> PersonalDataKind<U> withType(Class<U> otherType) {
-    return new PersonalDataKind<>(name, otherType, owner, location, onGoLive);
+    return new PersonalDataKind<>(name, otherType, group, location, onGoLive);
   }
 
   public boolean matches(PersonalDataRecord record) {

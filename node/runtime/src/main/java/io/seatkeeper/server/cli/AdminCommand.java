@@ -11,6 +11,8 @@ import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -220,14 +222,15 @@ public final class AdminCommand implements Runnable {
   @Command(
       name = "cells",
       mixinStandardHelpOptions = true,
-      description = "Lists the cluster's cells, removes one, or attaches a restored one.")
+      description =
+          "Lists the cluster's cells, retires or removes one, or attaches a restored one.")
   static final class Cells extends Subcommand {
     private static final String ROW = "%-16s %-7s %-8s %-20s %s%n";
 
     @Option(
         names = "--remove",
         paramLabel = "CELL",
-        description = "Removes a cell that has never had events. Stop its nodes first.")
+        description = "Removes a cell that has no events. Retire it or stop its nodes first.")
     private @Nullable String removed;
 
     @Option(names = "--force", description = "With --remove: gives up the cell's events for good.")
@@ -238,13 +241,29 @@ public final class AdminCommand implements Runnable {
         description = "Reconnects this cell to the others after a restore or a recovery.")
     private boolean attach;
 
+    @Option(
+        names = "--retire",
+        paramLabel = "CELL",
+        description = "Moves a cell's events to others in its region, and shows the progress.")
+    private @Nullable String retired;
+
+    @Option(names = "--cancel", description = "With --retire: lets the cell take events again.")
+    private boolean cancel;
+
     @Override
     public Integer call() {
+      if (Collections.frequency(List.of(attach, removed != null, retired != null), true) > 1
+          || (cancel && retired == null)) {
+        throw new CommandException(
+            ExitCode.USAGE, "Use one of --attach, --remove and --retire. --cancel needs --retire.");
+      }
       return runOnCluster(
           setup -> {
             if (attach) {
               setup.attachCell();
               System.out.println("The cell is attached.");
+            } else if (retired != null) {
+              System.out.println(setup.retireCell(retired, !cancel));
             } else if (removed == null) {
               print(setup.hellos().getFirst().cells());
             } else {
@@ -306,8 +325,8 @@ public final class AdminCommand implements Runnable {
       name = "move",
       mixinStandardHelpOptions = true,
       description = {
-        "Moves a placement group to another shard while sales continue, and waits for the move to"
-            + " finish.",
+        "Moves a placement group to another shard or cell while sales continue, and waits for the"
+            + " move to finish.",
         "Buyers wait briefly; nothing is lost. An event's group is the part of its key before the"
             + " dot, or the whole key."
       })
@@ -318,19 +337,26 @@ public final class AdminCommand implements Runnable {
         description = "The group, as listed by 'admin groups'.")
     private String group = "";
 
-    @Option(
-        names = "--to",
-        required = true,
-        paramLabel = "SHARD",
-        description = "The target shard.")
+    @Option(names = "--to", paramLabel = "SHARD", description = "The target shard.")
     private String target = "";
+
+    @Option(names = "--to-cell", paramLabel = "CELL", description = "The target cell, instead.")
+    private String cell = "";
 
     @Override
     public Integer call() {
+      if (target.isEmpty() == cell.isEmpty()) {
+        throw new CommandException(ExitCode.USAGE, "Use either --to SHARD or --to-cell CELL.");
+      }
       return runOnCluster(
           setup -> {
-            setup.move(group, target);
-            System.out.println("Group " + group + " is on " + target + " now.");
+            if (cell.isEmpty()) {
+              setup.move(group, target);
+              System.out.println("Group " + group + " is on " + target + " now.");
+            } else {
+              setup.moveToCell(group, cell);
+              System.out.println("Group " + group + " is in the cell " + cell + " now.");
+            }
             return ExitCode.OK;
           });
     }

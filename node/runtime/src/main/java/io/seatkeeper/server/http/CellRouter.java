@@ -1,9 +1,11 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -23,13 +25,29 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** Serves each request in the cells that its route's {@link CellRouting} selects. */
-record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator, CellPort port) {
+record CellRouter(
+    Cells cells,
+    EventHomes homes,
+    GlobalDataReplicator replicator,
+    CellPort port,
+    TimeSource time) {
+  /** Counts the cells that a request has passed through, following a group that has moved. */
+  private static final String HOPS_HEADER = "seatkeeper-cell-hops";
+
+  private static final int MAX_HOPS = 4;
+
+  /** A part's {@link CellMoves#settledMillis}. */
+  private static final String SETTLED_HEADER = "seatkeeper-cell-settled";
+
   /** Copied to a merged response from the first cell that has succeeded. */
   private static final List<String> MERGED_HEADERS =
       List.of(RequestPipeline.SEATKEEPER_TOKEN.toString(), CommandDispatcher.REPEATED_HEADER);
@@ -42,13 +60,60 @@ record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator
         exchange -> {
           if (port.hasReceived(exchange.request())) {
             requireTarget(exchange);
-            serveHere(exchange, route);
+            if (exchange.header(CellResponses.PART_HEADER) == null) {
+              retryDuringMoves(exchange, route);
+              serveForwarded(exchange, route, route.cells());
+            } else {
+              servePart(exchange, route);
+            }
           } else if (cells.directory().isDivided()) {
+            exchange.request().headers().remove(HOPS_HEADER).remove(CellResponses.PART_HEADER);
+            retryDuringMoves(exchange, route);
             dispatch(exchange, route, route.cells());
           } else {
             route.endpoint().handle(exchange);
           }
         });
+  }
+
+  /** Does what the error asks of the client, so that a move is only a delay. */
+  private void retryDuringMoves(Exchange exchange, Route route) {
+    long deadline = time.nanos() + CellMoves.PATIENCE.toNanos();
+    Runnable again =
+        () -> {
+          try {
+            dispatch(exchange, route, route.cells());
+          } catch (RuntimeException e) {
+            exchange.reject(e);
+          }
+        };
+    exchange.retryOn(
+        problem -> {
+          boolean retries = CellMoves.isCausedByMove(problem) && time.nanos() - deadline < 0;
+          if (retries) {
+            exchange
+                .loop()
+                .post(() -> exchange.loop().schedule(CellMoves.RETRY_INTERVAL.toMillis(), again));
+          }
+          return retries;
+        });
+  }
+
+  private void serveForwarded(Exchange exchange, Route route, CellRouting routing) {
+    switch (routing) {
+      case CellRouting.Conditional conditional ->
+          serveForwarded(exchange, route, conditional.rule().apply(exchange));
+      case CellRouting.Home _ -> dispatch(exchange, route, routing);
+      case Fixed _, CellRouting.Chosen _, CellRouting.Merged _ -> serveHere(exchange, route);
+    }
+  }
+
+  private void servePart(Exchange exchange, Route route) {
+    // An error, such as "not found", needs it too.
+    HttpServerResponse response = exchange.request().response();
+    response.headersEndHandler(
+        _ -> response.putHeader(SETTLED_HEADER, Long.toString(cells.moves().settledMillis())));
+    serveHere(exchange, route);
   }
 
   private void requireTarget(Exchange exchange) {
@@ -76,9 +141,12 @@ record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator
       case CellRouting.Merged merged -> serveInAll(exchange, route, merged);
       case CellRouting.Home home -> {
         List<String> events = home.events().apply(exchange);
+        events.forEach(homes::requireNotPaused);
         Integer cached = events.size() == 1 ? homes.findCached(events.getFirst()) : null;
-        if (cached == null) {
-          exchange.offload(() -> homes.findCommon(events), serve);
+        boolean forwarded = port.hasReceived(exchange.request());
+        if (cached == null || (forwarded && cached != cells.directory().self())) {
+          exchange.offload(
+              () -> forwarded ? homes.findForForwarded(events) : homes.findCommon(events), serve);
         } else {
           serve.accept(cached);
         }
@@ -92,11 +160,21 @@ record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator
       return;
     }
     Cell cell = cells.numbered(number);
+    countHop(exchange.request(), cell);
     proxyTo(cell).forward(cell, received(exchange, route), exchange.handOverToProxy());
   }
 
+  private void countHop(HttpServerRequest request, Cell next) {
+    if (port.hasReceived(request)
+        && request.headers().add(HOPS_HEADER, next.name()).getAll(HOPS_HEADER).size() > MAX_HOPS) {
+      throw Cells.unavailable(next).toException();
+    }
+  }
+
   private void serveHere(Exchange exchange, Route route) {
-    if (!(route.cells() instanceof Fixed) || !cells.directory().isPrimary()) {
+    if (!(route.cells() instanceof Fixed)
+        || !cells.directory().isPrimary()
+        || (route.cells() != Fixed.UNDIVIDED && route.method().equals(HttpMethod.GET))) {
       route.endpoint().handle(exchange);
       return;
     }
@@ -121,6 +199,7 @@ record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator
   }
 
   private void serveInAll(Exchange exchange, Route route, CellRouting.Merged merged) {
+    long beganNanos = time.nanos();
     CellProxy.Received received = received(exchange, route);
     List<Future<CellProxy.Part>> parts =
         cells.directory().active().stream()
@@ -137,7 +216,23 @@ record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator
     Future.join(parts)
         .onComplete(
             _ ->
-                exchange.offloadUnlimited(() -> merge(exchange, merged, parts), exchange::respond));
+                exchange.offloadUnlimited(
+                    () -> {
+                      requireSettled(parts, beganNanos);
+                      return merge(exchange, merged, parts);
+                    },
+                    exchange::respond));
+  }
+
+  /** If a cell is unreachable, the merge decides whether the rest is of use. */
+  private void requireSettled(List<Future<CellProxy.Part>> parts, long sinceNanos) {
+    long elapsedMillis = Duration.ofNanos(time.nanos() - sinceNanos).toMillis();
+    if (parts.stream().allMatch(Future::succeeded)
+        && parts.stream()
+            .flatMap(part -> part.result().headers().getAll(SETTLED_HEADER).stream())
+            .anyMatch(settled -> Long.parseLong(settled) < elapsedMillis)) {
+      throw CellMoves.unsettled();
+    }
   }
 
   private static ApiResponse merge(
@@ -176,10 +271,7 @@ record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator
   /** Sends requests for an event's pages to its home. */
   Handler<HttpServerRequest> wrapPages(Handler<HttpServerRequest> pages, ResponseWriter writer) {
     return request -> {
-      String event =
-          cells.directory().isDivided() && !port.hasReceived(request)
-              ? PageHandler.eventOf(request)
-              : null;
+      String event = cells.directory().isDivided() ? PageHandler.eventOf(request) : null;
       if (event == null) {
         pages.handle(request);
         return;
@@ -191,6 +283,7 @@ record CellRouter(Cells cells, EventHomes homes, GlobalDataReplicator replicator
                   pages.handle(request);
                 } else {
                   Cell cell = cells.numbered(number);
+                  countHop(request, cell);
                   proxyTo(cell)
                       .forward(cell, new CellProxy.Received(request, null, false), _ -> {});
                 }

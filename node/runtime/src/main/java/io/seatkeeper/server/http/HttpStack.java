@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.admin.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.admin.cluster.NodeReporter;
 import io.seatkeeper.server.api.admin.events.EventStatisticsEndpoint;
 import io.seatkeeper.server.api.admin.events.LiveEndpoints;
+import io.seatkeeper.server.api.admin.moves.CellMover;
 import io.seatkeeper.server.api.admin.openapi.OpenApiEndpoints;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.inventory.waitingroom.ShopRedirectPasses;
@@ -119,7 +120,7 @@ final class HttpStack implements AutoCloseable {
             context.pageSale(),
             context.mail()::isEnabled);
     CellRouter router =
-        new CellRouter(context.cells(), context.homes(), api.replicator(), cellPort);
+        new CellRouter(context.cells(), context.homes(), api.replicator(), cellPort, time);
     routes.replaceAll(router::wrapRoute);
     this.pipeline =
         new RequestPipeline(
@@ -158,6 +159,10 @@ final class HttpStack implements AutoCloseable {
       ServerConfig config, Handler<HttpServerRequest> page) {
     HttpsSettings https = config.https();
     return https == null ? page : new HttpsRedirect(https.port(), page);
+  }
+
+  CellMover cellMover() {
+    return api.cellMover();
   }
 
   int port() {

@@ -10,6 +10,8 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.kinds.StoredData;
+import io.seatkeeper.server.api.admin.moves.CellBalancer;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
@@ -59,6 +61,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final Path dataDirectory;
   private final PlacementGroupMover mover;
   private final ScheduledTask balancer;
+  private final ScheduledTask cellBalancer;
   private final long drainMillis;
   private final DrainState drain;
   private final HttpStack http;
@@ -108,6 +111,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     ApiContext context =
         ApiContext.create(
             node,
+            StoredData.KINDS,
             config.node().dataDirectory(),
             metricRegistry,
             setups,
@@ -131,7 +135,15 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.textRefresh =
         PeriodicTask.every(scheduler, TEXT_REFRESH_MILLIS, "text-upkeep", http::refreshTexts);
     mover.start(scheduler);
-    this.balancer = new GroupBalancer(node, mover, context::allowsRebalancing).start();
+    this.balancer =
+        new GroupBalancer(node, mover, () -> context.isCalmFor(Duration.ofMinutes(1))).start();
+    this.cellBalancer =
+        new CellBalancer(
+                node,
+                context.cells(),
+                http.cellMover(),
+                () -> context.isCalmFor(Duration.ofSeconds(10)))
+            .start();
   }
 
   /**
@@ -328,6 +340,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     keyRefresh.close();
     textRefresh.close();
     balancer.close();
+    cellBalancer.close();
     mover.close();
     http.close();
     ContinuousBackup follows = backup;

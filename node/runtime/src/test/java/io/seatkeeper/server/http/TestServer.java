@@ -473,4 +473,17 @@ public final class TestServer implements AutoCloseable {
     client.close();
     server.close();
   }
+
+  public void moveToCell(String group, String cell) {
+    admin(
+        setup -> {
+          setup.moveToCell(group, cell);
+          return true;
+        });
+  }
+
+  /** Without the network, which the test may cut meanwhile. */
+  public void moveToCellDirectly(String group, String cell) throws InterruptedException {
+    var _ = server().node().cells().orElseThrow().operations().move(group, cell);
+  }
 }

@@ -2,44 +2,59 @@ package io.seatkeeper.server.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.model.Scenario.Operation;
 import io.seatkeeper.server.model.Scenario.Step;
 import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The API model through a second cell, which proxies or merges every request. The events stay in
- * the primary cell.
- */
-@Timeout(600)
+/** The API model on two cells, between which the events move. */
 @Tag("integration")
 class CellModelTest {
+  private static final Operation MOVE =
+      new Operation("move to other cell", 0, Resharding::moveToOtherCell);
+  private static final int MOVES = 5;
+
   @Test
-  void shouldGiveTheSameAnswersThroughAnotherCell(@TempDir Path directory) throws IOException {
-    long first = TestSeed.orRandom();
-    for (long seed = first;
-        seed < first + Integer.getInteger("seatkeeper.model.seeds", 1);
-        seed++) {
+  void shouldGiveTheSameAnswersAsOneCell(@TempDir Path directory) throws IOException {
+    long seed = TestSeed.orRandom();
+    long end = seed + Integer.getInteger("seatkeeper.model.seeds", 1);
+    Map<Long, String> faults = new TreeMap<>();
+    while (seed < end) {
       try (ModelNode node =
           new ModelNode(directory.resolve("node-" + seed), 1 + Math.floorMod(seed, 2))) {
         node.addEdgeCell();
-        Scenario all = Scenario.of(seed);
-        // The checks during a quarantine need lists, which a cell has only once it is attached.
-        List<Step> steps =
-            all.steps().stream()
-                .filter(step -> !step.operation().name().equals("restore"))
-                .toList();
-
-        assertThat(new Scenario(all.fixture(), steps).play(new Run(node, Duration.ofSeconds(60))))
-            .as("seed %d", seed)
-            .isEmpty();
+        do {
+          Run run = new Run(node, Duration.ofSeconds(60));
+          try {
+            assertThat(withMoves(seed).play(run)).isEmpty();
+          } catch (AssertionError | RuntimeException e) {
+            faults.put(seed, e + "\n" + String.join("\n", run.log));
+            System.out.println("Seed " + seed + ": " + faults.get(seed));
+            e.printStackTrace(System.out);
+          }
+        } while (!faults.containsKey(seed++) && seed < end && !node.isUsedUp());
       }
     }
+    assertThat(faults).as("faults by seed").isEmpty();
+  }
+
+  private static Scenario withMoves(long seed) {
+    Scenario scenario = Scenario.of(seed);
+    List<Step> steps = new ArrayList<>(scenario.steps());
+    SplittableRandom random = new SplittableRandom(~seed);
+    for (int move = 0; move < MOVES; move++) {
+      steps.add(random.nextInt(steps.size() + 1), new Step(MOVE, random.nextLong()));
+    }
+    return new Scenario(scenario.fixture(), steps);
   }
 }

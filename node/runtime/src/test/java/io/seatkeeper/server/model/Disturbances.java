@@ -62,12 +62,12 @@ final class Disturbances {
     for (Event event : run.ledger.events) {
       if (random.nextInt(4) == 0
           && !isReselling(run, event)
-          && TestArchives.group(run.node.server(), event.key)) {
+          && TestArchives.group(run.node.homeOf(event.key), event.key)) {
         run.log.add("  archived " + event.key);
         run.archived++;
       }
       if (random.nextInt(4) == 0) {
-        TestArchives.documents(run.node.server(), event.key);
+        TestArchives.documents(run.node.homeOf(event.key), event.key);
       }
     }
   }
@@ -134,8 +134,8 @@ final class Disturbances {
     // A jump in time fails what waits for the log, so a mail under way would be sent again.
     run.eventually(() -> MailChecks.all(run));
     // An added shard's backup must begin before its first snapshot, or earlier points are lost.
-    run.node.server().advance(ModelNode.BACKUP_INTERVAL);
-    run.node.server().advance(time.minus(ModelNode.BACKUP_INTERVAL));
+    run.node.advance(ModelNode.BACKUP_INTERVAL);
+    run.node.advance(time.minus(ModelNode.BACKUP_INTERVAL));
     run.ledger.carts.clear();
     run.ledger.orders.stream().filter(order -> order.is(ending)).forEach(Order::end);
     run.eventually(() -> OrderChecks.orders(run));

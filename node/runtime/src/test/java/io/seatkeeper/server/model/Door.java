@@ -86,7 +86,7 @@ final class Door {
   /** The list has exactly the valid tickets, and no holder can use up another's. */
   static void checkList(Run run) {
     // Longer than a check-in list is cached.
-    run.node.server().advance(Duration.ofSeconds(3));
+    run.node.advance(Duration.ofSeconds(3));
     for (Event event : run.ledger.events) {
       JsonObject list =
           run.changeOnce(

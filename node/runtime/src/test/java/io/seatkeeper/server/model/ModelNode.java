@@ -10,7 +10,6 @@ import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.ClusterConfig;
-import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.cluster.ClusterSetup;
@@ -67,11 +66,13 @@ final class ModelNode implements AutoCloseable {
   final Set<String> toldToResynchronise = ConcurrentHashMap.newKeySet();
 
   private final HttpServer shop;
+  private final String edgeAddress = "127.0.0.1:" + FreePort.any();
   private final PaymentSettings payments;
   private final Path directory;
   private final Function<Path, ServerConfig> configs;
   private TestServer server;
   private @Nullable TestServer edge;
+  private @Nullable TestServer entry;
   private int runs;
   private int restores;
 
@@ -95,7 +96,7 @@ final class ModelNode implements AutoCloseable {
     }
     payments = PaymentSettings.builtIn(config.node().time());
     server = TestServer.start(config, payments);
-    backUp();
+    backUp(server);
     WorkspaceKeys other = WorkspaceKeys.random("other", Mode.TEST, new SecureRandom());
     CreateWorkspace create =
         new CreateWorkspace(
@@ -209,25 +210,64 @@ final class ModelNode implements AutoCloseable {
 
   /** The node that receives the requests. */
   TestServer entry() {
-    return edge == null ? server : edge;
+    return entry == null ? cells().getLast() : entry;
+  }
+
+  /** Restored cells do not forward requests. Null returns to the usual entry. */
+  void enterAt(@Nullable TestServer node) {
+    entry = node;
   }
 
   /** Adds a cell in another region, through which all requests then go. */
   void addEdgeCell() {
-    ServerConfig usual = configs.apply(directory.resolve("edge"));
-    ClusterConfig cluster =
-        ClusterConfig.of(
-                "n2",
-                "127.0.0.1:" + FreePort.any(),
-                Objects.requireNonNull(usual.node().cluster()).seeds())
-            .standing(new Locality("far", "", "edge"), true);
-    NodeConfig node =
-        TestServer.stableMember(directory.resolve("edge"), cluster).withTime(server.time());
-    try (ClusterSetup setup = new ClusterSetup(node)) {
+    ServerConfig config = edgeConfig(directory.resolve("edge"));
+    try (ClusterSetup setup = new ClusterSetup(config.node())) {
       setup.join();
     }
-    edge = server.joinedBy(usual.withNode(node));
+    edge = server.joinedBy(config, payments);
+    backUp(edge);
     awaitCells();
+    passMailHandover();
+  }
+
+  /** One node of each cell, the primary cell's first. */
+  List<TestServer> cells() {
+    return edge == null ? List.of(server) : List.of(server, edge);
+  }
+
+  TestServer homeOf(String event) {
+    return cells().stream()
+        .filter(node -> node.router().shardWithEvent(event) != null)
+        .findFirst()
+        .orElse(server);
+  }
+
+  /** Advances the time, and waits for the periodic tasks of every cell. */
+  void advance(Duration duration) {
+    server.advance(duration);
+    if (edge != null) {
+      edge.advance(Duration.ZERO);
+    }
+  }
+
+  /** Reconnects restored cells. */
+  void attachCells() {
+    for (TestServer node : edge == null ? List.<TestServer>of() : cells().reversed()) {
+      node.admin(
+          setup -> {
+            setup.attachCell();
+            return true;
+          });
+    }
+    awaitCells();
+  }
+
+  private ServerConfig edgeConfig(Path data) {
+    ServerConfig usual = configs.apply(data);
+    ClusterConfig cluster =
+        ClusterConfig.of("n2", edgeAddress, Objects.requireNonNull(usual.node().cluster()).seeds())
+            .standing(new Locality("far", "", "edge"), true);
+    return usual.withNode(TestServer.stableMember(data, cluster).withTime(server.time()));
   }
 
   private void awaitCells() {
@@ -266,49 +306,61 @@ final class ModelNode implements AutoCloseable {
     }
     server = server.restarted(payments);
     awaitCells();
-    backUp();
+    backUp(server);
     passMailHandover();
   }
 
-  private void backUp() {
+  private void backUp(TestServer node) {
     try {
-      Path folder = Files.createDirectories(directory.resolve("backup-" + restores));
       long year = Duration.ofDays(365).toMillis();
-      server
-          .server()
-          .startBackup(new BackupSettings(folder, BACKUP_INTERVAL.toMillis(), 100 * year), "n1");
+      node.server()
+          .startBackup(
+              new BackupSettings(
+                  Files.createDirectories(backupOf(node)), BACKUP_INTERVAL.toMillis(), 100 * year),
+              node.equals(server) ? "n1" : "n2");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
+  private Path backupOf(TestServer node) {
+    return directory.resolve((node.equals(server) ? "backup-" : "edge-backup-") + restores);
+  }
+
   /** Stops the node, and replaces it with a quarantined one that is restored to a time. */
   void restore(long wallMillis) {
-    server.closeWithBackup();
+    cells().forEach(TestServer::closeWithBackup);
+    server = restore(server, wallMillis, configs);
+    edge = edge == null ? null : restore(edge, wallMillis, this::edgeConfig);
+    restores++;
+    cells().forEach(this::backUp);
+  }
+
+  private TestServer restore(
+      TestServer node, long wallMillis, Function<Path, ServerConfig> config) {
     try {
-      RestorePoint point = RestorePoint.find(directory.resolve("backup-" + restores), wallMillis);
-      Path data = directory.resolve("data-" + ++restores);
-      var _ = ClusterRestore.restore(point, data, true, server.time());
-      server = server.joinedBy(configs.apply(data), payments);
+      Path backup = backupOf(node);
+      Path data = backup.resolveSibling("from-" + backup.getFileName());
+      var _ =
+          ClusterRestore.restore(RestorePoint.find(backup, wallMillis), data, true, node.time());
+      return node.joinedBy(config.apply(data), payments);
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException("the restore failed", e);
     }
-    backUp();
   }
 
   /** A member of a cluster sends no mail in its first seconds as the leader. */
   void passMailHandover() {
-    server.awaitPersonalData();
+    cells().forEach(TestServer::awaitPersonalData);
     // The handover begins once the read model answers.
     server.send("GET", "/v1/orders?limit=1", workspaces.getFirst().owner(), null, Map.of());
-    server.advance(Duration.ofSeconds(5));
-    server.advance(Duration.ofSeconds(30));
+    advance(Duration.ofSeconds(5));
+    advance(Duration.ofSeconds(30));
   }
 
   @Override
   public void close() {
-    entry().close();
-    server.close();
+    cells().reversed().forEach(TestServer::close);
     shop.stop(0);
     post.close();
   }

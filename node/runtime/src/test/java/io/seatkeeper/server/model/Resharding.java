@@ -33,11 +33,21 @@ final class Resharding {
   private static void move(Run run, String shard) {
     TestServer server = run.node.server();
     String event = run.pick(run.ledger.events).key;
-    if (!server.shardOf(event).equals(shard)) {
+    if (run.node.homeOf(event).equals(server) && !server.shardOf(event).equals(shard)) {
       run.log.add("  " + event + " to " + shard);
       server.advance(MARGIN);
       server.move(EventDirectory.groupOf(event), shard);
       server.advance(MARGIN);
     }
+  }
+
+  static void moveToOtherCell(Run run) {
+    String event = run.pick(run.ledger.events).key;
+    String cell = run.node.homeOf(event).equals(run.node.server()) ? "edge" : "default";
+    run.log.add("  " + event + " to the cell " + cell);
+    run.node.entry().moveToCell(EventDirectory.groupOf(event), cell);
+    run.node.advance(MARGIN);
+    // No cell can be restored to before an arrival.
+    run.moments.clear();
   }
 }

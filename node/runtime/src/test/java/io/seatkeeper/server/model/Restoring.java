@@ -2,6 +2,7 @@ package io.seatkeeper.server.model;
 
 import static io.seatkeeper.server.model.Run.objects;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
@@ -36,7 +37,11 @@ final class Restoring {
             run.ledger.events.stream().collect(Collectors.toMap(event -> event, Event::settings)),
             Map.copyOf(run.imported),
             run.access.mark());
-    run.moments.add(new Moment(run.node.server().restorePoint(), step, settings));
+    run.moments.add(
+        new Moment(
+            run.node.cells().stream().mapToLong(TestServer::restorePoint).max().orElseThrow(),
+            step,
+            settings));
   }
 
   static void restore(Run run) {
@@ -46,30 +51,36 @@ final class Restoring {
     long point = moment.wallMillis + withinStep(run, at);
     run.log.add("  to the step " + moment.step + ", " + (run.moments.size() - at) + " steps back");
     run.node.restore(point);
+    run.node.enterAt(run.node.server());
     goBack(run, moment);
     run.access.restoredTo(moment.settings.access);
     checkQuarantine(run);
     // A second restore may return to before the decision.
     mark(run, "reconcile");
-    for (Workspace workspace : run.node.workspaces) {
-      JsonObject result =
-          run.change(
-              workspace.owner(),
-              "POST /v1/restore/reconciliations",
-              JsonObject.of("decision", "apply"));
-      Fault.requireEqual(
-          "all later sales are applied: " + result.getValue("conflicts"),
-          result.getLong("pending"),
-          0L);
+    for (TestServer cell : run.node.cells()) {
+      run.node.enterAt(cell);
+      for (Workspace workspace : run.node.workspaces) {
+        JsonObject result =
+            run.change(
+                workspace.owner(),
+                "POST /v1/restore/reconciliations",
+                JsonObject.of("decision", "apply"));
+        Fault.requireEqual(
+            "all later sales are applied: " + result.getValue("conflicts"),
+            result.getLong("pending"),
+            0L);
+      }
+      run.change(
+          run.node.workspaces.getFirst().owner(), "POST /v1/restore/promotion", new JsonObject());
     }
-    run.change(
-        run.node.workspaces.getFirst().owner(), "POST /v1/restore/promotion", new JsonObject());
+    run.node.enterAt(null);
+    run.node.attachCells();
     forgetCheckouts(run);
     run.node.passMailHandover();
     resynchronise(run);
     // Holds are back whose orders are not.
     Disturbances.expire(run);
-    run.node.server().advance(Duration.ofMinutes(5));
+    run.node.advance(Duration.ofMinutes(5));
     OrderChecks.receipts(run);
   }
 
@@ -119,6 +130,7 @@ final class Restoring {
   }
 
   private static void requireOffSale(Run run, Event event, String label) {
+    run.node.enterAt(run.node.homeOf(event.key));
     JsonObject seat =
         run.read(event.workspace.owner(), "/v1/events/" + event.key + "/objects/" + label);
     Fault.require(

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.model;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
@@ -166,7 +167,7 @@ final class Run {
 
   /** Lets the tasks that run every second finish a round. */
   void awaitTasks() {
-    node.server().advance(Duration.ofMillis(1100));
+    node.advance(Duration.ofMillis(1100));
   }
 
   /** The key of one of the roles that may sell. */
@@ -233,8 +234,12 @@ final class Run {
       Until.holds(
           "no group is frozen",
           () ->
-              node.server().router().eventShards().stream()
-                  .allMatch(shard -> node.server().router().groupsThatLeft(shard).isEmpty()));
+              node.cells().stream()
+                  .map(TestServer::router)
+                  .allMatch(
+                      router ->
+                          router.eventShards().stream()
+                              .allMatch(shard -> router.groupsThatLeft(shard).isEmpty())));
       response = node.entry().send(method, path, key, body, headers);
     }
     String shown = body == null ? "" : body.substring(0, Math.min(body.length(), 160));
@@ -286,7 +291,7 @@ final class Run {
             }
           }
           if (advances.incrementAndGet() <= 40) {
-            node.server().advance(Duration.ofMillis(250));
+            node.advance(Duration.ofMillis(250));
           }
           return false;
         });

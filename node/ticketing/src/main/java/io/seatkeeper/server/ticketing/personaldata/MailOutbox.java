@@ -7,7 +7,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Instant;
@@ -26,7 +26,7 @@ public final class MailOutbox {
 
   public static final PersonalDataKind<QueuedEmail> UNSENT =
       new PersonalDataKind<>(
-          "mail", QueuedEmail.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.SKIP_SALES);
+          "mail", QueuedEmail.class, RecordGroup.inKey(2, 3), Location.CELL, OnGoLive.SKIP_SALES);
 
   private final TimeSource time;
   private final PersonalDataStore personalData;
@@ -51,7 +51,7 @@ public final class MailOutbox {
 
   /** The queued emails of a workspace, which are decoded as the stream is read. */
   public Stream<Waiting> queuedMails(String workspace) {
-    return personalData.records(workspace, UNSENT, "").stream()
+    return personalData.scan(workspace, UNSENT, "").stream()
         .map(record -> parseQueued(workspace, record));
   }
 
@@ -161,7 +161,10 @@ public final class MailOutbox {
     while (!done) {
       List<PersonalDataChange> changes = new ArrayList<>();
       for (Result result : results) {
-        changes.addAll(changesForResult(result, now));
+        // An email that outlasts the start of a move is sent again, rather than block all others.
+        if (!personalData.fences().isFenced(result.waiting.group)) {
+          changes.addAll(changesForResult(result, now));
+        }
       }
       done = tryApply(changes);
     }

@@ -52,13 +52,14 @@ public final class PersonalDataIndex {
   public record Match(StoredBuyer person, boolean recipient) {}
 
   private Stream<Match> loadMatch(String workspace, String key) {
-    PersonalDataRecord transfer = store.record(workspace, TicketRecipientStore.KIND, key);
+    PersonalDataRecord transfer =
+        store.record(new Name(workspace, TicketRecipientStore.KIND.name(), key));
     StoredBuyer person =
         transfer != null
             ? TicketRecipientStore.parse(transfer).asBuyer()
             : PersonalDataStore.buyerOrRecipient(
-                store.record(workspace, PersonalDataStore.ORDER, key),
-                store.record(workspace, ReceiptRecipientStore.KIND, key));
+                store.record(new Name(workspace, PersonalDataStore.ORDER.name(), key)),
+                store.record(new Name(workspace, ReceiptRecipientStore.KIND.name(), key)));
     return Stream.ofNullable(person).map(found -> new Match(found, transfer != null));
   }
 

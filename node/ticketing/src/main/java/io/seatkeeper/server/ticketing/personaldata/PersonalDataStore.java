@@ -11,11 +11,13 @@ import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.readmodel.ReadModel;
@@ -29,6 +31,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,12 +47,12 @@ public final class PersonalDataStore {
 
   public static final PersonalDataKind<Buyer> ORDER =
       new PersonalDataKind<>(
-          "order", Buyer.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
+          "order", Buyer.class, RecordGroup.inKey(1, 2), Location.CELL, OnGoLive.SKIP_SALES);
 
   /** The workspace's settings for retention and reminders. */
   public static final PersonalDataKind<KeepingRule> RULES =
       new PersonalDataKind<>(
-          "rules", KeepingRule.class, BelongsTo.WORKSPACE, Location.GLOBAL, OnGoLive.COPY);
+          "rules", KeepingRule.class, RecordGroup.NONE, Location.GLOBAL, OnGoLive.COPY);
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(3);
@@ -56,13 +60,20 @@ public final class PersonalDataStore {
   private static final JsonType<DataSubject> SUBJECT = Json.lenientType(DataSubject.class);
 
   private final TimeSource time;
+  private final GroupFences fences;
   private final PersonalDataLog log;
   private final PersonalDataIndex index;
 
-  public PersonalDataStore(PersonalDataLog log, ReadModel readModel, TimeSource time) {
+  public PersonalDataStore(
+      PersonalDataLog log,
+      ReadModel readModel,
+      TimeSource time,
+      DataKinds kinds,
+      BooleanSupplier hasCells) {
     this.time = time;
     this.log = log;
     this.index = new PersonalDataIndex(this, log, readModel.addDatabase("people"));
+    this.fences = new GroupFences(this, kinds, hasCells);
   }
 
   /** Finds records by name, address or event. */
@@ -72,7 +83,7 @@ public final class PersonalDataStore {
 
   /** No record has a higher revision. */
   public long latestRevision() {
-    return read(() -> log.read(PersonalDataView::position));
+    return read(PersonalDataView::position);
   }
 
   /**
@@ -114,18 +125,15 @@ public final class PersonalDataStore {
   public Map<String, String> buyerNames(String workspace, String group, Collection<String> orders) {
     List<PersonalDataRecord> records = new ArrayList<>();
     read(
-        () ->
-            log.read(
-                view -> {
-                  for (String order : orders) {
-                    PersonalDataRecord record =
-                        view.record(workspace, ORDER.name(), key(group, order));
-                    if (record != null) {
-                      records.add(record);
-                    }
-                  }
-                  return records;
-                }));
+        view -> {
+          for (String order : orders) {
+            PersonalDataRecord record = view.record(workspace, ORDER.name(), key(group, order));
+            if (record != null) {
+              records.add(record);
+            }
+          }
+          return records;
+        });
     Map<String, String> names = new HashMap<>();
     for (PersonalDataRecord record : records) {
       Buyer buyer = parseBuyer(record).buyer();
@@ -158,6 +166,7 @@ public final class PersonalDataStore {
                     PersonalDataChange.erase(
                         workspace, record.kind(), record.key(), PersonalDataChange.ANY_REVISION))
             .toList());
+    fences.requireNoneIncoming();
     return records.size();
   }
 
@@ -197,22 +206,40 @@ public final class PersonalDataStore {
   /** A record of any kind; null when there is none. */
   public @Nullable PersonalDataRecord record(
       String workspace, PersonalDataKind<?> kind, String key) {
-    return read(() -> log.read(view -> view.record(workspace, kind.name(), key)));
+    PersonalDataRecord record = read(view -> view.record(workspace, kind.name(), key));
+    fences.requireVisible(record);
+    return record;
   }
 
   @Nullable PersonalDataRecord record(PersonalDataRecord.Name name) {
-    return read(() -> log.read(view -> view.record(name.workspace(), name.kind(), name.key())));
+    PersonalDataRecord record =
+        read(view -> view.record(name.workspace(), name.kind(), name.key()));
+    return record != null && fences.isVisible(record) ? record : null;
   }
 
-  /** The records of a kind whose keys begin with a text, by key. */
+  /**
+   * The records of a kind whose keys begin with a text, by key. They must be of one group or none.
+   */
   public List<PersonalDataRecord> records(
       String workspace, PersonalDataKind<?> kind, String prefix) {
-    return read(() -> log.read(view -> view.records(workspace, kind.name(), prefix)));
+    List<PersonalDataRecord> records = read(view -> view.records(workspace, kind.name(), prefix));
+    fences.requireVisible(records.isEmpty() ? null : records.getFirst());
+    return records;
+  }
+
+  /** The same for keys of any group. Omits the groups that another cell answers for. */
+  public List<PersonalDataRecord> scan(String workspace, PersonalDataKind<?> kind, String prefix) {
+    List<PersonalDataRecord> records = read(view -> view.records(workspace, kind.name(), prefix));
+    return records.stream().filter(fences::isVisible).toList();
+  }
+
+  public GroupFences fences() {
+    return fences;
   }
 
   public List<PersonalDataRecord> allRecords(String workspace) {
-    return read(() -> log.read(PersonalDataView::all)).stream()
-        .filter(record -> record.workspace().equals(workspace))
+    return read(PersonalDataView::all).stream()
+        .filter(record -> record.workspace().equals(workspace) && fences.isVisible(record))
         .toList();
   }
 
@@ -241,14 +268,17 @@ public final class PersonalDataStore {
 
   /** Applies changes atomically, and returns the revision of the stored records. */
   public long apply(List<PersonalDataChange> changes) throws InterruptedException {
-    if (changes.isEmpty()) {
-      return 0;
-    }
+    return changes.isEmpty() ? 0 : fences.applyGuarded(changes);
+  }
+
+  long submit(List<PersonalDataChange> changes) throws InterruptedException {
     awaitOpen();
     try {
       Reply reply = log.submitChanges(changes).get();
       if (reply.outcome() instanceof Refused refused) {
-        throw Problem.of(refused).toException();
+        throw refused.subject().equals(GroupFences.KIND.name())
+            ? CellMoves.unsettled()
+            : Problem.of(refused).toException();
       }
       log.await(reply, CATCH_UP).get();
       return ((PaperStored) reply.outcome()).revision();
@@ -267,15 +297,10 @@ public final class PersonalDataStore {
     }
   }
 
-  @FunctionalInterface
-  private interface LogQuery<T extends @Nullable Object> {
-    T read();
-  }
-
-  private <T extends @Nullable Object> T read(LogQuery<T> reading) {
+  <T> T read(Function<? super PersonalDataView, ? extends T> reader) {
     awaitOpen();
     try {
-      return reading.read();
+      return log.read(reader);
     } catch (ShardException e) {
       throw Problems.of(e).toException();
     }

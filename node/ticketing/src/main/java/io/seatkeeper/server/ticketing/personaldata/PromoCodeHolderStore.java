@@ -5,7 +5,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +21,7 @@ public final class PromoCodeHolderStore {
 
   public static final PersonalDataKind<Holders> KIND =
       new PersonalDataKind<>(
-          "holders", Holders.class, BelongsTo.EVENT, Location.CELL, OnGoLive.COPY);
+          "holders", Holders.class, RecordGroup.inKey(2, 3), Location.CELL, OnGoLive.COPY);
 
   public static final int MAX_NAME_LENGTH = 100;
 
@@ -53,7 +53,7 @@ public final class PromoCodeHolderStore {
 
   /** Replaces the names of a list. */
   public void replaceNames(
-      String workspace, String list, Map<String, String> names, long endsWallMillis)
+      String workspace, String group, String list, Map<String, String> names, long endsWallMillis)
       throws InterruptedException {
     List<PersonalDataRecord> before = personalData.records(workspace, KIND, list + "/");
     Set<String> kept = new HashSet<>();
@@ -61,7 +61,7 @@ public final class PromoCodeHolderStore {
         names.keySet().stream().gather(Gatherers.windowFixed(NAMES_PER_RECORD)).toList()) {
       Map<String, String> some = new HashMap<>();
       codes.forEach(code -> some.put(code, names.get(code)));
-      String key = list + "/" + kept.size();
+      String key = list + "/" + kept.size() + "/" + group;
       personalData.store(
           workspace, KIND, key, PersonalDataChange.ANY_REVISION, endsWallMillis, new Holders(some));
       kept.add(key);
@@ -69,6 +69,23 @@ public final class PromoCodeHolderStore {
     for (PersonalDataRecord record : before) {
       if (!kept.contains(record.key())) {
         personalData.erase(workspace, KIND, record.key());
+      }
+    }
+  }
+
+  /** Adds the group to keys that an earlier release has written. */
+  public void assignGroup(String workspace, String group, String list) throws InterruptedException {
+    for (PersonalDataRecord record : personalData.records(workspace, KIND, list + "/")) {
+      if (KIND.group().of(record.key(), record.bytes()) == null) {
+        personalData.apply(
+            List.of(
+                KIND.erase(workspace, record.key(), record.revision()),
+                KIND.put(
+                    workspace,
+                    record.key() + "/" + group,
+                    PersonalDataChange.ANY_REVISION,
+                    record.endsWallMillis(),
+                    KIND.parse(record))));
       }
     }
   }

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,11 @@ public final class ReceiptRecipientStore {
 
   public static final PersonalDataKind<KeptRecipient> KIND =
       new PersonalDataKind<>(
-          "recipient", KeptRecipient.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
+          "recipient",
+          KeptRecipient.class,
+          RecordGroup.inKey(1, 2),
+          Location.CELL,
+          OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore personalData;
 

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ public final class TicketRecipientStore {
 
   public static final PersonalDataKind<Recipient> KIND =
       new PersonalDataKind<>(
-          "transfer", Recipient.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
+          "transfer", Recipient.class, RecordGroup.inKey(0, 3), Location.CELL, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore personalData;
 

@@ -6,7 +6,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +18,11 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
 
   public static final PersonalDataKind<Failure> KIND =
       new PersonalDataKind<>(
-          "undelivered", Failure.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.SKIP_SALES);
+          "undelivered",
+          Failure.class,
+          RecordGroup.inKey(1, 3),
+          Location.CELL,
+          OnGoLive.SKIP_SALES);
 
   private static final Duration RETENTION = Duration.ofDays(30);
 
@@ -66,13 +70,13 @@ public record UndeliveredMails(PersonalDataStore personalData, TimeSource time) 
   }
 
   public List<Failure> all(String workspace) {
-    return personalData.records(workspace, KIND, "").stream().map(KIND::parse).toList();
+    return personalData.scan(workspace, KIND, "").stream().map(KIND::parse).toList();
   }
 
   /** Queues all that can be sent again, and returns their number. */
   public int requeue(String workspace) throws InterruptedException {
     List<PersonalDataChange> changes = new ArrayList<>();
-    for (PersonalDataRecord record : personalData.records(workspace, KIND, "")) {
+    for (PersonalDataRecord record : personalData.scan(workspace, KIND, "")) {
       Failure failure = KIND.parse(record);
       QueuedEmail was = failure.queued;
       if (was != null) {

@@ -32,7 +32,7 @@ public final class ArchiveFeature extends ApiFeature {
     this.context = context;
     this.heap = new HeapUsage(context.shards());
     this.groups = new FinishedGroups(eventDetails);
-    this.documents = new FinishedDocuments(context.shards(), kinds);
+    this.documents = new FinishedDocuments(context.shards(), kinds, context.cells().moves());
     schedule(
         scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::archiveFinished));
   }

@@ -7,6 +7,8 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -25,11 +27,13 @@ final class FinishedDocuments {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,10}");
 
   private final ShardRouter shards;
+  private final CellMoves moves;
   private final List<String> immediate;
   private final List<String> byKey;
   private final List<String> byKeyOrNumber;
 
-  FinishedDocuments(ShardRouter shards, DataKinds kinds) {
+  FinishedDocuments(ShardRouter shards, DataKinds kinds, CellMoves moves) {
+    this.moves = moves;
     this.shards = shards;
     this.immediate = prefixes(kinds.documents(), Archiving.IMMEDIATELY);
     this.byKey = prefixes(kinds.ofEventKey(_ -> true), Archiving.WITH_EVENT);
@@ -52,17 +56,20 @@ final class FinishedDocuments {
         due.add(new ArchiveDocuments(document.workspace(), subject, immediate, 0));
       }
     }
+    Map<DocumentKey, Long> lastChanges = lastChanges();
+    // The documents of a group arrive before its events.
+    boolean incoming =
+        moves.all().stream().anyMatch(move -> move.phase() == CellMove.Phase.INCOMING);
     Set<String> inUse = residentSubjects();
     long changedBefore = now.minus(delays.afterChange()).toEpochMilli();
-    lastChanges()
-        .forEach(
-            (subject, millis) -> {
-              if (millis < changedBefore && !inUse.contains(subject.name())) {
-                due.add(
-                    new ArchiveDocuments(
-                        subject.workspace(), subject.name(), prefixesOf(subject.name()), 0));
-              }
-            });
+    lastChanges.forEach(
+        (subject, millis) -> {
+          if (!incoming && millis < changedBefore && !inUse.contains(subject.name())) {
+            due.add(
+                new ArchiveDocuments(
+                    subject.workspace(), subject.name(), prefixesOf(subject.name()), 0));
+          }
+        });
     return due;
   }
 

@@ -151,6 +151,13 @@ public final class GlobalDataReplicator {
         });
   }
 
+  /** Returns once this cell has the current global data. */
+  public void catchUp() throws InterruptedException {
+    if (!cells.directory().isPrimary()) {
+      pull();
+    }
+  }
+
   private boolean isCopying() {
     return !cells.directory().isPrimary() && catalogue.isLedHere();
   }

@@ -52,7 +52,7 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
    * @param events those in memory
    */
   @Json
-  record Load(int events) {}
+  record Load(int events, boolean retiring) {}
 
   HomeAssigner(Cells cells, ShardRouter shards, EventHomes homes, GlobalDataReplicator replicator) {
     this.cells = cells;
@@ -71,11 +71,12 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
             "load",
             Empty.class,
             Load.class,
-            _ ->
-                new Load(
-                    shards.eventShards().stream()
-                        .mapToInt(shard -> shard.read(ShardView::eventCount))
-                        .sum()));
+            _ -> new Load(eventsIn(shards), cells.registry().operations().isRetiring()));
+  }
+
+  /** A cell's load: the number of its events in memory. */
+  public static int eventsIn(ShardRouter shards) {
+    return shards.eventShards().stream().mapToInt(shard -> shard.read(ShardView::eventCount)).sum();
   }
 
   /** Returns the number of the group's cell, which then has the chart. */
@@ -108,7 +109,7 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
 
   private Assigned assignInPrimary(NewGroup request) throws InterruptedException {
     Integer existing = homes.findLatest(request.group);
-    // A home is permanent, so a request that will fail must not choose one.
+    // A group keeps its home, so a request that will fail must not choose one.
     if (existing == null
         && shards
             .catalogue()
@@ -150,7 +151,12 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
         Comparator.comparingInt(
             each -> -Math.min(ClusterConfig.VOTERS, each.getKey().addresses().size()));
     return load.onReachable(candidates, new Empty()).entrySet().stream()
-        .min(sturdiestFirst.thenComparingInt(each -> each.getValue().events))
+        .min(
+            Comparator.comparing((Map.Entry<Cell, Load> each) -> each.getValue().retiring)
+                // A cell that spans regions stores the event in the others too.
+                .thenComparing(each -> region != null && each.getKey().regions().size() > 1)
+                .thenComparing(sturdiestFirst)
+                .thenComparingInt(each -> each.getValue().events))
         .orElseThrow(() -> Cells.unavailable(candidates.getFirst()).toException())
         .getKey();
   }

@@ -19,7 +19,6 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
@@ -117,7 +116,7 @@ public final class EventShardAssigner {
     Shard shard = shards.named(name);
     if (shard == null) {
       throw Cell.ofPlacement(placed).isPresent()
-          ? Cells.inAnotherCell(group)
+          ? events.inAnotherCell(group)
           : EventDirectory.notCaughtUp();
     }
     return shard;

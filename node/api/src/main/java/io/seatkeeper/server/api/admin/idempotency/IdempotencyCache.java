@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
@@ -21,6 +22,8 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -40,6 +43,7 @@ import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -64,7 +68,7 @@ public final class IdempotencyCache {
           "response/",
           Bytes.class,
           Bytes.EMPTY,
-          new DocumentOwner.Workspace(),
+          DocumentOwner.Group.IN_NAME,
           Location.CELL,
           OnGoLive.SKIP,
           OnRestore.ROLL_BACK,
@@ -82,13 +86,19 @@ public final class IdempotencyCache {
   record Bounds(int responses, long bytes) {}
 
   private final ShardRouter shards;
+  private final CellMoves moves;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
   private final TimeSource time;
   private final Shard catalogue;
 
   public IdempotencyCache(
-      ShardRouter shards, EventDirectory events, CommandDispatcher dispatcher, TimeSource time) {
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      TimeSource time,
+      CellMoves moves) {
+    this.moves = moves;
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
@@ -188,17 +198,44 @@ public final class IdempotencyCache {
   private Lookup lookUp(Exchange exchange, Credential caller, Shard shard)
       throws IOException, GeneralSecurityException, InterruptedException {
     boolean current = catchUp(shard);
-    // A role sees only its own responses, and a restored cluster none of the lost history.
-    String context =
-        caller.retryHash() + " " + caller.role() + " " + catalogue.status().incarnation();
+    String group = EventDirectory.groupOf(EventDirectory.keyOf(exchange.paramOr("event", "")));
     RequestFingerprint keys = exchange.keys().fingerprint();
-    Slot slot =
-        new Slot(
-            shard,
-            caller.workspace(),
-            KIND.prefix() + HexFormat.of().formatHex(keys.deriveSecret(context + " name"), 0, 16),
-            Bytes.copyOf(keys.deriveSecret(context + " secret")));
-    // A response stays where it is when its event moves.
+    long incarnation = catalogue.status().incarnation();
+    List<Slot> slots = new ArrayList<>(List.of(slotOf(keys, caller, shard, "", incarnation)));
+    if (PlacementGroupNameCheck.checkGroup(group) == null
+        && VersionedFeature.CELL_MOVES.isEnabledAt(catalogue.read(ShardView::behaviourVersion))) {
+      // Named after its group, a response moves with it to another cell.
+      slots.addFirst(slotOf(keys, caller, shard, group + ".", incarnation));
+      CellMove move = moves.find(group);
+      for (long earlier : move == null ? List.<Long>of() : move.origin().incarnations()) {
+        slots.add(slotOf(keys, caller, shard, group + ".", earlier));
+      }
+    }
+    ApiResponse first = null;
+    for (Slot slot : slots) {
+      first = first == null ? read(slot) : first;
+    }
+    boolean writable =
+        current && VersionedFeature.DOCUMENTS.isEnabledAt(shard.read(ShardView::behaviourVersion));
+    return new Lookup(first, writable ? slots.getFirst() : null);
+  }
+
+  /** A role sees only its own responses, and a restored cluster none of the lost history. */
+  private static Slot slotOf(
+      RequestFingerprint keys, Credential caller, Shard shard, String prefix, long incarnation) {
+    String context = caller.retryHash() + " " + caller.role() + " " + incarnation;
+
+    return new Slot(
+        shard,
+        caller.workspace(),
+        KIND.prefix()
+            + prefix
+            + HexFormat.of().formatHex(keys.deriveSecret(context + " name"), 0, 16),
+        Bytes.copyOf(keys.deriveSecret(context + " secret")));
+  }
+
+  private @Nullable ApiResponse read(Slot slot) throws IOException, GeneralSecurityException {
+    // A response stays where it is when its event moves to another shard.
     StoredDocument stored =
         shards.shards().stream()
             .flatMap(
@@ -206,13 +243,9 @@ public final class IdempotencyCache {
                     each.read(view -> Stream.ofNullable(view.document(slot.workspace, slot.name))))
             .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
             .orElse(null);
-    ApiResponse first =
-        stored == null || stored.storedWallMillis() < expiryCutoffMillis()
-            ? null
-            : EncryptedResponse.decrypt(stored.bytes().toArray(), slot.secret.toArray());
-    boolean writable =
-        current && VersionedFeature.DOCUMENTS.isEnabledAt(shard.read(ShardView::behaviourVersion));
-    return new Lookup(first, writable ? slot : null);
+    return stored == null || stored.storedWallMillis() < expiryCutoffMillis()
+        ? null
+        : EncryptedResponse.decrypt(stored.bytes().toArray(), slot.secret.toArray());
   }
 
   /** Events on other shards go on selling while the catalogue has no leader. */
@@ -282,7 +315,12 @@ public final class IdempotencyCache {
   static List<StoredDocument> selectForEviction(
       List<StoredDocument> all, long oldestWallMillis, Bounds bounds) {
     List<StoredDocument> newestFirst =
-        all.stream().sorted(Comparator.comparingLong(StoredDocument::revision).reversed()).toList();
+        all.stream()
+            .sorted(
+                Comparator.comparingLong(StoredDocument::storedWallMillis)
+                    .thenComparingLong(StoredDocument::revision)
+                    .reversed())
+            .toList();
     int kept = 0;
     long bytes = 0;
     for (StoredDocument document : newestFirst) {

@@ -99,6 +99,7 @@ final class PromoCodeImportEndpoint {
     Reply reply = store.storeImported(metadata, list, read.codes());
     codeHolderStore.replaceNames(
         metadata.workspace(),
+        metadata.group(),
         list.key(),
         read.names(),
         retention.endWallMillis(metadata.workspace(), metadata.key(), true));

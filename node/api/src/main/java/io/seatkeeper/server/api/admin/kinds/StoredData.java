@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.admin.staff.LoginThrottle;
 import io.seatkeeper.server.api.admin.staff.StaffStore;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
+import io.seatkeeper.server.api.inventory.context.ImportedHistory;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.quarantine.RestoreRecord;
@@ -23,6 +24,8 @@ import io.seatkeeper.server.api.inventory.shows.PictureStore;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests;
 import io.seatkeeper.server.api.inventory.texts.CustomTextStore;
 import io.seatkeeper.server.api.inventory.waitingroom.QueueSupplementalSettingsStore;
+import io.seatkeeper.server.api.shop.changes.DepartedChanges;
+import io.seatkeeper.server.api.shop.changes.DepartedEvent;
 import io.seatkeeper.server.api.shop.changes.WebhookStore;
 import io.seatkeeper.server.api.shop.checkout.AddressLimit;
 import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
@@ -31,6 +34,7 @@ import io.seatkeeper.server.api.shop.mails.EventReminders;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.payments.TillStore;
+import io.seatkeeper.server.api.shop.receipts.MovedReceipts;
 import io.seatkeeper.server.api.shop.receipts.ReceiptNumbers;
 import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
@@ -41,6 +45,7 @@ import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.api.shop.tickets.ScannerKeys;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -49,6 +54,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.ticketing.personaldata.GroupFences;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -117,6 +123,12 @@ public final class StoredData {
               IdempotencyCache.KIND,
               LaterSales.KIND,
               RestoreRecord.KIND,
+              LaterSales.MOVED,
+              MovedReceipts.SELLERS,
+              ImportedHistory.KIND,
+              DepartedEvent.KIND,
+              DepartedChanges.KIND,
+              CellMove.KIND,
               CLUSTER_FACTS),
           List.of(
               PersonalDataStore.ORDER,
@@ -130,7 +142,8 @@ public final class StoredData {
               PromoCodeHolderStore.KIND,
               PersonalDataStore.RULES,
               StaffStore.KIND,
-              LoginThrottle.KIND));
+              LoginThrottle.KIND,
+              GroupFences.KIND));
 
   private StoredData() {}
 }

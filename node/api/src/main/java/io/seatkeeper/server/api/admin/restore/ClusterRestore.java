@@ -102,8 +102,11 @@ public final class ClusterRestore {
       end = source.contentsAtEnd();
       if (end != null) {
         latestCatalogue = end.catalogue();
+        new LaterMoves(cluster, latestCatalogue).carryOver();
         reconcile(cluster, end, series);
       }
+    } catch (LaterMoves.ArrivedLaterException e) {
+      throw e;
     } catch (IOException | RuntimeException e) {
       end = null;
       complete = false;

@@ -45,5 +45,6 @@ public final class RestoreFeature extends ApiFeature {
                 context.catalogue().read(ShardView::workspaces).stream()
                     .mapToLong(each -> restores.laterSales().listPending(each.workspace()).count())
                     .sum());
+    addMoveParticipant(context.restores().laterSales());
   }
 }

@@ -9,7 +9,7 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -28,7 +28,7 @@ public record LoginThrottle(
 
   public static final PersonalDataKind<LoginAttempts> KIND =
       new PersonalDataKind<>(
-          "logins", LoginAttempts.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.COPY);
+          "logins", LoginAttempts.class, RecordGroup.NONE, Location.CELL, OnGoLive.COPY);
 
   private static final Duration RETENTION = Duration.ofDays(365);
 

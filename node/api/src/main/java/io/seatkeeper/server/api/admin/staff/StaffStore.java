@@ -18,7 +18,7 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -37,7 +37,7 @@ public final class StaffStore {
 
   public static final PersonalDataKind<StaffAccount> KIND =
       new PersonalDataKind<>(
-          "staff", StaffAccount.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.COPY);
+          "staff", StaffAccount.class, RecordGroup.NONE, Location.CELL, OnGoLive.COPY);
 
   private static final long SYNC_MILLIS = 10_000;
 

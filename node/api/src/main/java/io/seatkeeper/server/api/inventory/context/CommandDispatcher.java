@@ -54,6 +54,9 @@ public final class CommandDispatcher {
   public interface BeforeCommand {
     /** Returns null to allow the command, or its rejection. */
     @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException;
+
+    /** Runs once this node has applied the command, and may fail the request. */
+    default void verify(Command command) {}
   }
 
   public CommandDispatcher(EventDirectory events, MetricRegistry metricRegistry, TimeSource time) {
@@ -182,6 +185,7 @@ public final class CommandDispatcher {
         return attempt.run();
       } catch (ProblemException refused) {
         if (!isMoving(refused.problem().number())
+            || refused instanceof EventDirectory.DepartedException
             || time.nanos() - beganNanos > MOVE_TIMEOUT_NANOS) {
           throw refused;
         }
@@ -221,6 +225,7 @@ public final class CommandDispatcher {
       throw new RejectedException(handleRejection(refused, targets), shard, reply);
     }
     awaitLocalApply(shard, reply);
+    listeners.forEach(listener -> listener.verify(request.command()));
     return reply;
   }
 

@@ -6,34 +6,40 @@ import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * An event's audit log across all shards that have hosted it, ordered by event version. Each shard
- * stores the part that was written there.
+ * stores the part that was written there, and the catalogue that of other cells.
  */
 public record EventAuditLog(ShardRouter shards) {
   /** Reads one page of the merged log. */
   public AuditPage read(AuditQuery query) {
     boolean oldestFirst = query.direction() == Direction.OLDEST_FIRST;
     Comparator<Long> order = oldestFirst ? Comparator.naturalOrder() : Comparator.reverseOrder();
-    List<AuditRecord> all = new ArrayList<>();
+    // An event that has returned from another cell has some versions twice.
+    SortedMap<Long, AuditRecord> all = new TreeMap<>(order);
+    List<AuditPage> pages =
+        new ArrayList<>(List.of(new ImportedHistory(shards.catalogue()).read(query)));
+    shards.eventShards().forEach(shard -> pages.add(shard.audit().read(query)));
     // Up to here every part was read; 0 while all were read to their ends.
     long read = 0;
-    for (Shard shard : shards.eventShards()) {
-      AuditPage page = shard.audit().read(query);
-      page.records().stream().filter(record -> !isDeparture(record)).forEach(all::add);
+    for (AuditPage page : pages) {
+      page.records().stream()
+          .filter(record -> !isDeparture(record))
+          .forEach(record -> all.putIfAbsent(record.change().eventVersion(), record));
       if (page.next() != 0 && (read == 0 || order.compare(page.next(), read) < 0)) {
         read = page.next();
       }
     }
-    all.sort(Comparator.comparing(record -> record.change().eventVersion(), order));
+
     List<AuditRecord> records = new ArrayList<>();
-    for (AuditRecord record : all) {
+    for (AuditRecord record : all.values()) {
       long version = record.change().eventVersion();
       if (read != 0 && order.compare(version, read) > 0) {
         break;

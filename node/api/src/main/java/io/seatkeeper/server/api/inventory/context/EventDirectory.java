@@ -3,15 +3,18 @@ package io.seatkeeper.server.api.inventory.context;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.auth.PagePublicApiKey;
+import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
@@ -23,7 +26,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventDirectory implements AutoCloseable {
   private static final Duration ARRIVAL_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration JUST_LEFT = Duration.ofMinutes(1);
 
   /** Never occurs in an event key. */
   private static final char DELETED_MARK = '~';
@@ -101,7 +104,34 @@ public final class EventDirectory implements AutoCloseable {
     return scope.requireInScope(cache.getOrLoad(key));
   }
 
+  /** The event is in another cell now, so the request must be routed again. */
+  static final class DepartedException extends ProblemException {
+    DepartedException(String group) {
+      super(Problem.of(Rejection.GROUP_MOVED, group));
+    }
+  }
+
+  /**
+   * The error for a group in another cell. A request may have been routed here just before it left.
+   */
+  public ProblemException inAnotherCell(String group) {
+    boolean justLeft =
+        shards
+            .catalogue()
+            .read(
+                view -> {
+                  StoredDocument move = CellMove.documentOf(view, group);
+                  return move != null
+                      && view.wallMillis() - move.storedWallMillis() < JUST_LEFT.toMillis();
+                });
+    return justLeft ? new DepartedException(group) : Cells.inAnotherCell(group);
+  }
+
   private EventMetadata load(String key) {
+    // Such a group may still have a frozen copy here.
+    if (Cell.ofPlacement(placementOf(groupOf(key))).isPresent()) {
+      throw inAnotherCell(groupOf(key));
+    }
     EventMetadata read = readFromOwningShard(key);
     if (read == null && awaitGroupArrival(groupOf(key))) {
       read = readFromOwningShard(key);
@@ -195,9 +225,9 @@ public final class EventDirectory implements AutoCloseable {
 
   /** A node lacks events of a shard that is new to it, or had no leader when it started. */
   private void requireCaughtUp(String group) {
-    ShardPlacementView placed = shards.catalogue().read(view -> view.placement(group));
+    ShardPlacementView placed = placementOf(group);
     if (Cell.ofPlacement(placed).isPresent()) {
-      throw Cells.inAnotherCell(group);
+      throw inAnotherCell(group);
     }
     Shard shard = placed == null ? null : shards.named(placed.shard());
     if (placed != null && (shard == null || !shard.hasCaughtUp())) {
@@ -225,18 +255,31 @@ public final class EventDirectory implements AutoCloseable {
    * @return whether there was something to wait for
    */
   private boolean awaitGroupArrival(String group) {
+    ShardPlacementView placed = placementOf(group);
+    if (placed != null && awaitEpoch(placed.shard(), group, placed.epoch())) {
+      return true;
+    }
     for (Shard shard : shards.eventShards()) {
       PlacementGroupView left = shard.read(view -> view.group(group));
       String target = left.toShard();
-      Shard to = left.state() == GroupState.MOVED && target != null ? shards.named(target) : null;
-      if (to != null && to.read(view -> view.group(group).epoch()) < left.epoch()) {
-        try {
-          to.awaitLatest(ARRIVAL_TIMEOUT).join();
-        } catch (CompletionException e) {
-          throw Problems.of(e).toException();
-        }
+      if (left.state() == GroupState.MOVED
+          && target != null
+          && awaitEpoch(target, group, left.epoch())) {
         return true;
       }
+    }
+    return false;
+  }
+
+  private @Nullable ShardPlacementView placementOf(String group) {
+    return shards.catalogue().read(view -> view.placement(group));
+  }
+
+  private boolean awaitEpoch(String shard, String group, long epoch) {
+    Shard to = shards.named(shard);
+    if (to != null && to.read(view -> view.group(group).epoch()) < epoch) {
+      CommandDispatcher.catchUp(List.of(to), ARRIVAL_TIMEOUT);
+      return true;
     }
     return false;
   }

@@ -7,7 +7,9 @@ import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.workspace.PlacementGroupNameCheck;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -22,19 +24,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the cell of an event. The primary cell's placements are authoritative. Any other cell asks
- * once for each group and stores the answer, so it needs no other cell to find its own events.
+ * Finds the cell of an event. A cell knows its own groups, and asks the primary cell once for each
+ * of the others. A stored answer may be outdated by a move; the former home then passes requests
+ * on.
  */
 public final class EventHomes {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
+  private static final Duration CACHED = Duration.ofSeconds(1);
 
   private final ShardRouter shards;
+  private final TimeSource time;
   private final Cells cells;
   private final EventDirectory events;
   private final CellCall<Group, Home> lookup;
 
-  /** A group never changes its cell. */
-  private final Map<String, Integer> known = new ConcurrentHashMap<>();
+  private final Map<String, Cached> known = new ConcurrentHashMap<>();
+
+  private record Cached(int cell, long untilNanos) {}
 
   @Json
   record Group(String name) {}
@@ -45,19 +51,48 @@ public final class EventHomes {
   @Json
   record Home(@Nullable Integer cell) {}
 
-  public EventHomes(ShardRouter shards, Cells cells, EventDirectory events) {
+  public EventHomes(ShardRouter shards, Cells cells, EventDirectory events, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.cells = cells;
     this.events = events;
     this.lookup =
         cells.define("home", Group.class, Home.class, group -> new Home(findLatest(group.name)));
+    cells.moves().addListener(move -> known.remove(move.group()));
   }
 
   /** The number of an event's cell, or null on a cache miss. Does not block. */
   public @Nullable Integer findCached(String event) {
-    return events.findCached(WorkspaceScope.any(), event) == null
-        ? known.get(groupOf(event))
-        : Integer.valueOf(cells.directory().self());
+    String group = groupOf(event);
+    int self = cells.directory().self();
+    boolean mayBeHere = cells.moves().phaseOf(group).isWritable();
+    if (mayBeHere && events.findCached(WorkspaceScope.any(), event) != null) {
+      return self;
+    }
+    Cached cached = known.get(group);
+    return cached != null
+            && time.nanos() - cached.untilNanos < 0
+            && (mayBeHere || cached.cell != self)
+        ? cached.cell
+        : null;
+  }
+
+  /** Rejects a request for an event that is being handed over to another cell. Does not block. */
+  public void requireNotPaused(String event) {
+    if (cells.moves().phaseOf(groupOf(event)).isPaused()) {
+      throw CellMoves.moving(groupOf(event));
+    }
+  }
+
+  /**
+   * Like {@link #findCommon}, for a request that another cell has sent: it may know of a later
+   * move.
+   */
+  public int findForForwarded(List<String> keys) throws InterruptedException {
+    if (findCommon(keys) != cells.directory().self()) {
+      CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    }
+    return findCommon(keys);
   }
 
   /** Like {@link #findCommon} for one event, without blocking. */
@@ -102,7 +137,7 @@ public final class EventHomes {
       home = cells.directory().isPrimary() ? findLatest(group) : askPrimary(group);
     }
     if (home != null) {
-      known.put(group, home);
+      known.put(group, new Cached(home, time.nanos() + CACHED.toNanos()));
     }
     return home;
   }
@@ -119,7 +154,7 @@ public final class EventHomes {
     return home;
   }
 
-  /** In the primary cell: a group's cell, or null if it has none yet. */
+  /** A group's cell according to the catalogue's leader, or null if it knows none. */
   public @Nullable Integer findLatest(String group) {
     CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
     return findStored(group);

@@ -16,6 +16,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.cell.MoveParticipant;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -268,5 +269,10 @@ public final class DocumentStore<T> {
   /** For example, {@code show/gala} of event 17 becomes {@code deleted/17.show}. */
   public static String nameAfterDeletion(DocumentKind<?> kind, int event) {
     return DELETED.prefix() + event + "." + kind.prefix().replace("/", "");
+  }
+
+  /** A record as a document that has not been stored yet. */
+  public StoredDocument toDocument(String workspace, String name, T record) {
+    return MoveParticipant.newDocument(workspace, kind.prefix() + name, strict.toJsonBytes(record));
   }
 }

@@ -28,5 +28,9 @@ public final class PricesFeature extends ApiFeature {
                 providers,
                 new PromoCodeHolderStore(context.personalData()))
             .routes());
+    addMoveParticipant(
+        new MovingCodeHolders(
+            context.stores().of(PromoCodeStore.KIND),
+            new PromoCodeHolderStore(context.personalData())));
   }
 }

@@ -11,6 +11,8 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.cell.MovingGroup;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -20,10 +22,7 @@ import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.network.Gzip;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -33,14 +32,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and encodes the documents {@code later/00} to {@code later/ff}: a workspace's {@link
  * LaterSale}s as compressed JSON. An order's reference determines its document.
  */
-public final class LaterSales {
+public final class LaterSales implements MoveParticipant {
 
   public static final DocumentKind<Bytes> KIND =
       new DocumentKind<>(
@@ -51,6 +49,19 @@ public final class LaterSales {
           Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  /** The reconciled sales that a group has brought from another cell, for its receipts. */
+  public static final DocumentKind<Bytes> MOVED =
+      new DocumentKind<>(
+          "reconciled/",
+          Bytes.class,
+          Bytes.EMPTY,
+          DocumentOwner.Group.IN_NAME,
+          Location.CELL,
+          OnGoLive.SKIP_SALES,
+          OnRestore.ROLL_BACK,
           Archiving.NEVER,
           QuotaClass.NORMAL);
 
@@ -139,7 +150,8 @@ public final class LaterSales {
       return records;
     }
     List<AuditRecord> applied =
-        findByReference(order.workspace(), order.group(), order.reference())
+        withMoved(order.workspace(), order.group(), documentOf(order.reference()))
+            .filter(sale -> sale.reference().equals(order.reference()))
             .filter(sale -> restores.contains(LaterSale.BY_RESTORE + sale.series()))
             .flatMap(sale -> sale.history().stream())
             .map(step -> step.toRecord(order.reference()))
@@ -176,14 +188,48 @@ public final class LaterSales {
     if (known != null && known.revision == document.revision()) {
       return known;
     }
-    try (InputStream in =
-        new GZIPInputStream(new ByteArrayInputStream(document.bytes().toArray()))) {
-      VersionedSales read =
-          new VersionedSales(document.revision(), READER.fromJson(in.readAllBytes()).sales);
-      parsed.put(name, read);
-      return read;
-    } catch (IOException e) {
-      throw new UncheckedIOException(name + " cannot be read", e);
+    VersionedSales read =
+        new VersionedSales(
+            document.revision(),
+            READER.fromJson(Gzip.decompress(document.bytes().toArray())).sales);
+    parsed.put(name, read);
+    return read;
+  }
+
+  private Stream<LaterSale> withMoved(String workspace, String group, String document) {
+    return Stream.of(document, movedName(group, document))
+        .flatMap(name -> read(workspace, name).sales.stream())
+        .filter(sale -> sale.group().equals(group))
+        .distinct();
+  }
+
+  private static String movedName(String group, String document) {
+    return MOVED.prefix() + group + "." + KIND.stripPrefix(document);
+  }
+
+  @Override
+  public void prepareMove(MovingGroup group) {
+    if (group.workspaces().stream()
+        .flatMap(this::listPending)
+        .anyMatch(sale -> sale.group().equals(group.name()))) {
+      throw MovingGroup.rejection(
+          "It has sales from after a restore point. Run 'admin reconcile' first.");
     }
+  }
+
+  @Override
+  public List<StoredDocument> exportDocuments(MovingGroup group, String workspace) {
+    List<StoredDocument> exported = new ArrayList<>();
+    for (StoredDocument document : documents.apply(workspace, KIND.prefix())) {
+      List<LaterSale> sales = withMoved(workspace, group.name(), document.name()).toList();
+      if (!sales.isEmpty()) {
+        exported.add(
+            MoveParticipant.newDocument(
+                workspace,
+                movedName(group.name(), document.name()),
+                Gzip.compress(WRITER.toJsonBytes(new Bucket(sales)))));
+      }
+    }
+    return exported;
   }
 }

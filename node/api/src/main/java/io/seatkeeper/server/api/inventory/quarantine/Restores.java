@@ -29,7 +29,7 @@ public final class Restores {
     this.laterSales =
         new LaterSales(
             (workspace, prefix) ->
-                list().isEmpty()
+                list().isEmpty() && LaterSales.KIND.matches(prefix)
                     ? List.of()
                     : catalogue.read(view -> view.documents(workspace, prefix)));
   }

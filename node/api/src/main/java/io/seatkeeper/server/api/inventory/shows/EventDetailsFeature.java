@@ -17,7 +17,8 @@ public final class EventDetailsFeature extends ApiFeature {
 
   public EventDetailsFeature(
       ApiContext context, PromoCodeStore promoCodes, OnlineSaleGate onlineSale, DataKinds kinds) {
-    eventDetails = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
+    eventDetails =
+        new EventDetailsStore(context.stores().of(EventDetailsStore.KIND), context.catalogue());
     eventSchedule = new EventSchedule(context.catalogue(), eventDetails.documents());
     cancellations = new EventCancellationStore(context.stores());
     pictures = new PictureStore(context.catalogue(), context.dispatcher(), context.time());

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
@@ -35,8 +38,10 @@ public final class EventDetailsStore {
           QuotaClass.NORMAL);
 
   private final DocumentStore<Show> documents;
+  private final Shard catalogue;
 
-  EventDetailsStore(DocumentStore<Show> documents) {
+  EventDetailsStore(DocumentStore<Show> documents, Shard catalogue) {
+    this.catalogue = catalogue;
     this.documents = documents;
   }
 
@@ -61,5 +66,15 @@ public final class EventDetailsStore {
         newKey,
         PaperCommand.ANY_REVISION,
         ShowTimeParser.of(show).shiftToStart(show, starts));
+  }
+
+  /**
+   * Grows with each change. Unlike a revision, the time of the change survives a move between
+   * cells.
+   */
+  public long editionOf(Versioned<Show> show) {
+    return VersionedFeature.CELL_MOVES.isEnabledAt(catalogue.read(ShardView::behaviourVersion))
+        ? show.storedWallMillis()
+        : show.revision();
   }
 }

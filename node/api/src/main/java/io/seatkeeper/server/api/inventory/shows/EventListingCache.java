@@ -32,8 +32,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -120,9 +122,14 @@ public final class EventListingCache implements EventListingSource {
 
   private static List<PublicEventListing> merge(
       List<PublicEventListing> local, List<PublicEventListing> others) {
+    // An event that has just moved is in two cells' lists.
+    Set<String> seen = new HashSet<>();
     return others.isEmpty()
         ? local
-        : Stream.concat(local.stream(), others.stream()).sorted(NEXT_FIRST).toList();
+        : Stream.concat(local.stream(), others.stream())
+            .filter(each -> seen.add(each.event()))
+            .sorted(NEXT_FIRST)
+            .toList();
   }
 
   private List<PublicEventListing> readAll() {

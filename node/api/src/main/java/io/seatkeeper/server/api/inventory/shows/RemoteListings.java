@@ -48,6 +48,7 @@ final class RemoteListings {
   /** Completes with listings that are as fresh as local ones. */
   synchronized CompletionStage<List<PublicEventListing>> fresh() {
     if (!cells.directory().isDivided()) {
+      byCell.clear();
       return CompletableFuture.completedStage(List.of());
     }
     if (refresh == null
@@ -70,6 +71,7 @@ final class RemoteListings {
 
   private void fetch() {
     CellDirectory directory = cells.directory();
+    byCell.keySet().removeIf(cell -> directory.find(cell).isEmpty());
     try {
       call.onReachable(directory.without(directory.own()).active(), new Empty())
           .forEach((cell, listings) -> byCell.put(cell.number(), listings));

@@ -21,6 +21,7 @@ import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.cell.HoldTokenOrigin;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.payment.PageSalePolicy;
@@ -65,6 +66,7 @@ public record ApiContext(
 
   public static ApiContext create(
       Node node,
+      DataKinds kinds,
       Path dataDirectory,
       MetricRegistry metrics,
       SetupListener setups,
@@ -86,14 +88,19 @@ public record ApiContext(
             background.newShare("index"),
             scheduler.time());
     CommandDispatcher dispatcher = new CommandDispatcher(events, metrics, scheduler.time());
-    Cells cells = new Cells(shards, node.cells().orElse(null));
+    Cells cells = new Cells(shards, node.cells().orElse(null), scheduler.time());
     return new ApiContext(
         shards,
         cells,
-        new EventHomes(shards, cells, events),
+        new EventHomes(shards, cells, events, scheduler.time()),
         readModel,
         new OrderIndex(readModel, shards),
-        new PersonalDataStore(node.personalData(), readModel, scheduler.time()),
+        new PersonalDataStore(
+            node.personalData(),
+            readModel,
+            scheduler.time(),
+            kinds,
+            () -> !shards.cells().isEmpty()),
         metrics,
         setups,
         payments,
@@ -129,7 +136,7 @@ public record ApiContext(
   }
 
   /** Whether groups may move by themselves: neither around a rush, nor in a quarantined cluster. */
-  public boolean allowsRebalancing() {
-    return !background.hadRushWithin(Duration.ofMinutes(1)) && restores.isReleased();
+  public boolean isCalmFor(Duration duration) {
+    return !background.hadRushWithin(duration) && restores.isReleased();
   }
 }

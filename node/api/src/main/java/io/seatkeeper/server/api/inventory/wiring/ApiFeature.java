@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.inventory.wiring;
 
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.cell.MoveParticipant;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.live.LiveAnnouncement;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.function.Function;
  */
 public abstract class ApiFeature implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();
+  private final List<MoveParticipant> moveParticipants = new ArrayList<>();
   private final List<LiveAnnouncement> announcements = new ArrayList<>();
   private final List<Consumer<Scheduler>> startActions = new ArrayList<>();
   private final List<Runnable> closeActions = new ArrayList<>();
@@ -62,5 +64,13 @@ public abstract class ApiFeature implements AutoCloseable {
   @Override
   public final void close() {
     closeActions.reversed().forEach(Runnable::run);
+  }
+
+  protected final void addMoveParticipant(MoveParticipant participant) {
+    moveParticipants.add(participant);
+  }
+
+  public final List<MoveParticipant> moveParticipants() {
+    return List.copyOf(moveParticipants);
   }
 }

@@ -172,4 +172,8 @@ final class AuditChangeSource implements ChangeSource {
         .anyMatch(
             each -> each.change().eventVersion() == version && positionOf(each).isAfter(position));
   }
+
+  String shardName() {
+    return shard.name();
+  }
 }

@@ -106,7 +106,7 @@ final class ChangeEndpoints implements AutoCloseable {
     if (event != null) {
       var _ = events.findIncludingDeleted(WorkspaceScope.of(exchange), event);
     }
-    String cursor = feed.resolveCursor(after);
+    String cursor = feed.resolveCursor(after, event != null);
     Set<String> keys = event == null ? Set.of() : Set.of(EventDirectory.keyOf(event));
     return new FeedQuery(
         new ChangeFilter(exchange.credential().workspace(), keys, wanted),

@@ -3,13 +3,20 @@ package io.seatkeeper.server.api.shop.changes;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.ChangeFeedCursor.Position;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.cell.MovingGroup;
 import io.seatkeeper.server.readmodel.ReadModel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,13 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a workspace's changes after a cursor, on any node. No state is stored per consumer, and a
  * cursor from one node is valid on all others. Reads files: not for event loops.
  */
-final class ChangeFeed {
+final class ChangeFeed implements MoveParticipant {
   /** The maximum number of records scanned for one page, including those filtered out. */
   private static final int MAX_SCANNED = 50_000;
 
@@ -73,6 +81,33 @@ final class ChangeFeed {
   }
 
   ChangePage read(ChangeFilter filter, ChangeFeedCursor after, int limit) {
+    return read(filter, after, limit, _ -> false);
+  }
+
+  /**
+   * The same, holding back a group's changes until the reader has those from its previous cell.
+   *
+   * @param isUnread whether the reader has yet to reach a cursor of another cell
+   */
+  ChangePage read(
+      ChangeFilter filter,
+      ChangeFeedCursor after,
+      int limit,
+      Predicate<ChangeFeedCursor> isUnread) {
+    while (true) {
+      long phaseChanges = documents.moves().phaseChanges();
+      ChangePage page = readPage(filter, after, limit, isUnread);
+      if (phaseChanges == documents.moves().phaseChanges()) {
+        return page;
+      }
+    }
+  }
+
+  private ChangePage readPage(
+      ChangeFilter filter,
+      ChangeFeedCursor after,
+      int limit,
+      Predicate<ChangeFeedCursor> isUnread) {
     // Documents first: an event is in its audit log before anything is written about it.
     List<ChangeSource> sources =
         new ArrayList<>(
@@ -91,13 +126,13 @@ final class ChangeFeed {
     }
     sources.addAll(auditSources);
     List<WorkspaceChange> items = new ArrayList<>();
-    ChangeSource next = earliestSource(sources, auditSources);
+    ChangeSource next = earliestSource(sources, auditSources, isUnread);
     for (int left = MAX_SCANNED; next != null && left > 0 && items.size() < limit; left--) {
       WorkspaceChange change = next.takeNext();
       if (change != null) {
         items.add(change);
       }
-      next = earliestSource(sources, auditSources);
+      next = earliestSource(sources, auditSources, isUnread);
     }
     ChangeFeedCursor cursor =
         after.advancedTo(sources.stream().map(ChangeSource::position).toList());
@@ -105,14 +140,16 @@ final class ChangeFeed {
   }
 
   private @Nullable ChangeSource earliestSource(
-      List<ChangeSource> sources, List<AuditChangeSource> auditSources) {
+      List<ChangeSource> sources,
+      List<AuditChangeSource> auditSources,
+      Predicate<ChangeFeedCursor> isUnread) {
     ChangeSource earliest = null;
     long wallMillis = ChangeSource.NEVER;
     for (ChangeSource changeSource : sources) {
       long its = changeSource.nextWallMillis();
       if (its < wallMillis
           && !(changeSource instanceof AuditChangeSource auditSource
-              && awaitsPreviousShard(auditSource, auditSources))) {
+              && awaitsPreviousShard(auditSource, auditSources, isUnread))) {
         earliest = changeSource;
         wallMillis = its;
       }
@@ -122,12 +159,23 @@ final class ChangeFeed {
 
   /** The changes of a moved event wait until those on its previous shard have been read. */
   private boolean awaitsPreviousShard(
-      AuditChangeSource auditSource, List<AuditChangeSource> auditSources) {
+      AuditChangeSource auditSource,
+      List<AuditChangeSource> auditSources,
+      Predicate<ChangeFeedCursor> isUnread) {
     AuditRecord next = auditSource.peekRecord();
     if (next == null
         || !(next.change() instanceof EventChanged came)
         || came.fact() != EventFact.MOVED_HERE) {
       return false;
+    }
+    CellMove move = documents.moves().find(EventDirectory.groupOf(came.detail()));
+    for (CellMove.Arrival arrival :
+        move == null ? List.<CellMove.Arrival>of() : move.origin().arrivals()) {
+      if (arrival.shard().equals(auditSource.shardName())
+          && arrival.index() < next.index()
+          && isUnread.test(ChangeFeedCursor.parse(arrival.cursor()))) {
+        return true;
+      }
     }
     BooleanSupplier owed =
         () ->
@@ -139,5 +187,22 @@ final class ChangeFeed {
     // This node may not have caught up with the other shard yet.
     CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
     return owed.getAsBoolean();
+  }
+
+  /** Consumers keep their positions in this cell's feed, so it goes on reporting a group's past. */
+  @Override
+  public List<StoredDocument> documentsLeftBehind(MovingGroup group, CellMove move) {
+    List<StoredDocument> left = new ArrayList<>();
+    for (DeletedEvents.Name event : group.events()) {
+      left.addAll(
+          DepartedEvent.of(group.shard(), event, new EventAuditLog(shards))
+              .toDocuments(event.number()));
+    }
+    for (String workspace : group.workspaces()) {
+      left.addAll(
+          DepartedChanges.toDocuments(
+              workspace, move, DocumentChangeSource.changesOf(documents, group, workspace)));
+    }
+    return left;
   }
 }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.changes;
 import io.seatkeeper.server.problem.Problems;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -109,5 +110,10 @@ record ChangeFeedCursor(long incarnation, List<Position> positions) {
       throw new NumberFormatException(text);
     }
     return new Position(index, Integer.parseInt(numbers[1], RADIX), version);
+  }
+
+  boolean hasReached(ChangeFeedCursor other) {
+    return IntStream.range(0, other.positions.size())
+        .noneMatch(source -> other.positions.get(source).isAfter(positionOfSource(source)));
   }
 }

@@ -19,11 +19,13 @@ import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.cell.CellMoves;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -37,12 +39,15 @@ final class ChangeMapper {
   private static final int MAX_CACHED_EVENTS = 16;
 
   private final EventArchive archive;
+  private final Map<Integer, Departure> departures = new ConcurrentHashMap<>();
+  private final CellMoves moves;
   private final EventAuditLog auditLog;
   private final Map<Integer, ChangeFeedEvent> events = new ConcurrentHashMap<>();
   private final Map<Integer, Venue> venues = new ConcurrentHashMap<>();
   private final SequencedMap<Integer, OrderStateHistory> histories = new LinkedHashMap<>();
 
-  ChangeMapper(EventArchive archive, EventAuditLog auditLog) {
+  ChangeMapper(EventArchive archive, EventAuditLog auditLog, CellMoves moves) {
+    this.moves = moves;
     this.archive = archive;
     this.auditLog = auditLog;
   }
@@ -51,7 +56,11 @@ final class ChangeMapper {
   @Nullable ChangeFeedEvent findEvent(Shard likely, int number) {
     ChangeFeedEvent known = events.get(number);
     if (known == null) {
-      known = readEvent(likely, number, ChangeFeedEvent::of);
+      DepartedEvent departed = findDeparted(number);
+      known =
+          departed == null
+              ? readEvent(likely, number, ChangeFeedEvent::of)
+              : new ChangeFeedEvent(number, departed.workspace(), departed.key());
       if (known != null) {
         events.put(number, known);
       }
@@ -82,7 +91,9 @@ final class ChangeMapper {
                   version,
                   by,
                   order.order(),
-                  shopReference(findOrder(shard, change, order.order())),
+                  describeOrder(shard, change, order.order())
+                      .map(DepartedEvent.Order::shopReference)
+                      .orElse(null),
                   OrderMapper.formatState(order.state()),
                   order.total(),
                   null,
@@ -118,10 +129,9 @@ final class ChangeMapper {
 
   /** The events of which an order has or had places. */
   Stream<ChangeFeedEvent> eventsOfOrder(Shard shard, OrderChanged change) {
-    OrderView order = findOrder(shard, change, change.order());
-    return order == null
-        ? Stream.empty()
-        : order.events().stream().flatMap(number -> Stream.ofNullable(findEvent(shard, number)));
+    return describeOrder(shard, change, change.order()).stream()
+        .flatMap(order -> order.events().stream())
+        .flatMap(number -> Stream.ofNullable(findEvent(shard, number)));
   }
 
   /** Returns an empty string for changes that concern only operators. */
@@ -182,13 +192,19 @@ final class ChangeMapper {
   /** Reads the audit log only for the few orders that can have been in a state twice. */
   private boolean isStateUnchanged(Shard shard, OrderChanged change) {
     OrderView order = findOrder(shard, change, change.order());
-    boolean plain =
-        order != null
-            && order.ledger().isEmpty()
-            && !order.annotations().prolonged()
-            && order.annotations().extendedUntilWallMillis() == 0
-            && order.annotations().failedRefunds().isEmpty();
-    return !plain && stateHistory(change.event()).isStateUnchanged(change.eventVersion());
+    DepartedEvent departed = order == null ? findDeparted(change.event()) : null;
+    if (departed != null) {
+      return departed.repeats().contains(change.eventVersion());
+    }
+    return (order == null || !changesOnlyItsState(order))
+        && stateHistory(change.event()).isStateUnchanged(change.eventVersion());
+  }
+
+  static boolean changesOnlyItsState(OrderView order) {
+    return order.ledger().isEmpty()
+        && !order.annotations().prolonged()
+        && order.annotations().extendedUntilWallMillis() == 0
+        && order.annotations().failedRefunds().isEmpty();
   }
 
   private synchronized OrderStateHistory stateHistory(int event) {
@@ -203,18 +219,27 @@ final class ChangeMapper {
 
   private ChangeData toPlaceChange(Shard shard, ChangeFeedEvent event, ObjectChanged change) {
     String named = change.order();
-    OrderView order = named.isEmpty() ? null : findOrder(shard, change, named);
+    Optional<DepartedEvent.Order> order =
+        named.isEmpty() ? Optional.empty() : describeOrder(shard, change, named);
+    DepartedEvent departed = findDeparted(event.number());
     boolean ordered =
-        order != null
+        order.isPresent()
             || (!named.isEmpty()
+                && departed == null
                 && archive.readUnpurged(shard, event.number(), EventView::event) == null
                 && stateHistory(event.number()).hasOrder(named, change.eventVersion()));
-    VenueObject drawn = venueObject(shard, event.number(), change.object());
+    int object = change.object();
+    boolean area =
+        departed == null
+            ? venueObject(shard, event.number(), object).kind() == ObjectKind.AREA
+            : departed.areas().contains(object);
     ChangedPlace place =
         new ChangedPlace(
-            drawn.label(),
+            departed == null
+                ? venueObject(shard, event.number(), object).label()
+                : departed.labels().get(object),
             change.quantity(),
-            drawn.kind() == ObjectKind.AREA ? null : change.status(),
+            area ? null : change.status(),
             change.blocked(),
             change.forSale(),
             ordered ? null : emptyToNull(named));
@@ -223,7 +248,7 @@ final class ChangeMapper {
         change.eventVersion(),
         emptyToNull(change.by()),
         ordered ? named : null,
-        shopReference(order),
+        order.map(DepartedEvent.Order::shopReference).orElse(null),
         null,
         null,
         place,
@@ -261,5 +286,40 @@ final class ChangeMapper {
 
   private static @Nullable String emptyToNull(String text) {
     return text.isEmpty() ? null : text;
+  }
+
+  private Optional<DepartedEvent.Order> describeOrder(
+      Shard likely, Change change, String reference) {
+    return Optional.ofNullable(findOrder(likely, change, reference))
+        .map(DepartedEvent.Order::of)
+        .or(
+            () ->
+                Optional.ofNullable(findDeparted(change.event()))
+                    .map(event -> event.orders().get(reference)));
+  }
+
+  /** Valid until any move enters another phase. */
+  private record Departure(long phaseChanges, @Nullable DepartedEvent event) {}
+
+  /** Null unless the event has moved to another cell. */
+  private @Nullable DepartedEvent findDeparted(int event) {
+    if (moves.all().isEmpty() || auditLog.shards().shardWithEvent(event) != null) {
+      return null;
+    }
+    long phaseChanges = moves.phaseChanges();
+    Departure known = departures.get(event);
+    if (known == null || known.phaseChanges != phaseChanges) {
+      if (departures.size() > MAX_CACHED_EVENTS * MAX_CACHED_EVENTS) {
+        departures.clear();
+      }
+      known =
+          new Departure(
+              phaseChanges,
+              archive.purgedEvent(event) == null
+                  ? DepartedEvent.readFrom(auditLog.shards().catalogue(), event)
+                  : null);
+      departures.put(event, known);
+    }
+    return known.event;
   }
 }

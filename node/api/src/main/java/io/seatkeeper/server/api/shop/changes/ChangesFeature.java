@@ -8,17 +8,21 @@ import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 /** The change feed and webhooks. */
 public final class ChangesFeature extends ApiFeature {
   private final WebhookEndpoints webhooks;
+  private final ChangeFeed feed;
 
   public ChangesFeature(ApiContext context, WebhookUrlPolicy webhookUrlPolicy) {
-    ChangeFeed feed =
+    feed =
         new ChangeFeed(
             context.shards(),
             context.readModel(),
-            new DocumentChangeSource.FeedDocuments(context.catalogue(), context.events()),
-            new ChangeMapper(context.archive(), context.auditLog()));
+            new DocumentChangeSource.FeedDocuments(
+                context.catalogue(), context.events(), context.cells().moves()),
+            new ChangeMapper(context.archive(), context.auditLog(), context.cells().moves()));
     ChangeEndpoints changes =
         new ChangeEndpoints(
-            new MergedChangeFeed(context.cells(), feed), context.events(), context.time());
+            new MergedChangeFeed(context.cells(), feed, context.homes()),
+            context.events(),
+            context.time());
     onClose(changes::close);
     addRoutes(changes.routes());
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
@@ -42,9 +46,15 @@ public final class ChangesFeature extends ApiFeature {
             context.time());
     onClose(dispatcher::close);
     schedule(dispatcher::start);
+    addMoveParticipant(feed);
   }
 
   public void copyWebhooksToLive(String test, String live) throws InterruptedException {
     webhooks.copyToLive(test, live);
+  }
+
+  /** The end of this cell's feed. */
+  public String latestCursor() {
+    return feed.latestCursor().encode();
   }
 }

@@ -20,6 +20,10 @@ import io.seatkeeper.server.api.shop.changes.ChangeFeedCursor.Position;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.api.shop.tickets.ScanStore.StoredScan;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMoves;
+import io.seatkeeper.server.cell.MovingGroup;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import java.time.Instant;
@@ -29,6 +33,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.PriorityQueue;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,16 +50,20 @@ final class DocumentChangeSource implements ChangeSource {
       new PriorityQueue<>(Comparator.comparing(Entry::position));
   private Position position;
 
-  record FeedDocuments(Shard catalogue, EventDirectory events) {
+  record FeedDocuments(Shard catalogue, EventDirectory events, CellMoves moves) {
     List<String> prefixes() {
       return List.of(
           EventDetailsStore.KIND.prefix(),
           EventCancellationStore.KIND.prefix(),
-          ScanStore.KIND.prefix());
+          ScanStore.KIND.prefix(),
+          DepartedChanges.KIND.prefix());
     }
 
     /** The prefix of the types of a document's changes. */
     String changeTypePrefix(String name) {
+      if (DepartedChanges.KIND.matches(name)) {
+        return "";
+      }
       if (ScanStore.KIND.matches(name)) {
         return "scan.";
       }
@@ -63,7 +72,12 @@ final class DocumentChangeSource implements ChangeSource {
   }
 
   private record Entry(
-      Position position, long wallMillis, String event, String type, @Nullable StoredScan scan) {}
+      Position position,
+      long wallMillis,
+      String event,
+      String type,
+      @Nullable StoredScan scan,
+      @Nullable WorkspaceChange departed) {}
 
   DocumentChangeSource(
       FeedDocuments documents, FeedIndex index, Position after, ChangeFilter filter) {
@@ -90,30 +104,84 @@ final class DocumentChangeSource implements ChangeSource {
       StoredDocument document =
           documents.catalogue.read(view -> view.document(filter.workspace(), span.name()));
       if (document != null) {
-        enqueueChanges(document);
+        entriesOf(documents, document).forEach(this::enqueueIfMatching);
       }
     }
   }
 
-  private void enqueueChanges(StoredDocument document) {
+  private static Stream<Entry> entriesOf(FeedDocuments documents, StoredDocument document) {
     String name = document.name();
+    if (DepartedChanges.KIND.matches(name)) {
+      return DepartedChanges.entriesIn(document).stream()
+          .map(
+              each ->
+                  new Entry(
+                      new Position(each.revision(), 0, each.number()),
+                      each.wallMillis(),
+                      each.change().data().event(),
+                      each.change().type(),
+                      null,
+                      each.change()));
+    }
     String type = documents.changeTypePrefix(name);
     long wallMillis = document.storedWallMillis();
-    if (!ScanStore.KIND.matches(name)) {
-      String event = name.substring(name.indexOf('/') + 1);
-      enqueueIfMatching(
-          new Entry(new Position(document.revision(), 0, 1), wallMillis, event, type, null));
-      return;
-    }
-    for (StoredScan scan : ScanStore.scansIn(document)) {
-      enqueueIfMatching(
-          new Entry(
-              new Position(scan.revision(), 0, scan.number() + 1L),
-              wallMillis,
-              scan.event(),
-              type + scan.scan().step().name().toLowerCase(Locale.ROOT),
-              scan));
-    }
+    Stream<Entry> entries =
+        ScanStore.KIND.matches(name)
+            ? ScanStore.scansIn(document).stream()
+                .map(
+                    scan ->
+                        new Entry(
+                            new Position(scan.revision(), 0, scan.number() + 1L),
+                            wallMillis,
+                            scan.event(),
+                            type + scan.scan().step().name().toLowerCase(Locale.ROOT),
+                            scan,
+                            null))
+            : Stream.of(
+                new Entry(
+                    new Position(document.revision(), 0, 1),
+                    wallMillis,
+                    name.substring(name.indexOf('/') + 1),
+                    type,
+                    null,
+                    null));
+    CellMove move = documents.moves.find(DocumentOwner.firstPartOf(name));
+    return entries.filter(entry -> move == null || move.isOwnChange(entry.position.index()));
+  }
+
+  /** The changes that this cell has reported from a departing group's documents. */
+  static List<DepartedChanges.Entry> changesOf(
+      FeedDocuments documents, MovingGroup group, String workspace) {
+    Function<StoredScan, ChangeData> scans =
+        scan ->
+            group
+                .shard()
+                .read(
+                    view ->
+                        toScanChange(
+                            view,
+                            view.event(
+                                WorkspaceScope.of(workspace).eventNumber(view, scan.event())),
+                            scan));
+    return documents.prefixes().stream()
+        .filter(prefix -> !DepartedChanges.KIND.matches(prefix))
+        .flatMap(
+            prefix ->
+                documents
+                    .catalogue
+                    .read(
+                        view -> MovingGroup.documentsNamed(view, workspace, prefix + group.name()))
+                    .stream())
+        .flatMap(document -> entriesOf(documents, document))
+        .sorted(Comparator.comparing(Entry::position))
+        .map(
+            entry ->
+                new DepartedChanges.Entry(
+                    entry.position.index(),
+                    entry.position.version(),
+                    entry.wallMillis,
+                    toChange(entry, scans)))
+        .toList();
   }
 
   private void enqueueIfMatching(Entry entry) {
@@ -140,10 +208,18 @@ final class DocumentChangeSource implements ChangeSource {
   public WorkspaceChange takeNext() {
     Entry entry = entries.remove();
     position = entry.position;
+    // While its group departs, a change is in two documents.
+    while (!entries.isEmpty() && entries.element().position.equals(position)) {
+      entries.remove();
+    }
+    return entry.departed == null ? toChange(entry, this::toScanChange) : entry.departed;
+  }
+
+  private static WorkspaceChange toChange(Entry entry, Function<StoredScan, ChangeData> scans) {
     StoredScan scan = entry.scan;
     if (scan == null) {
       return new WorkspaceChange(
-          "chg_p%d_%s".formatted(position.index(), Long.toString(entry.wallMillis, 36)),
+          "chg_p%d_%s".formatted(entry.position.index(), Long.toString(entry.wallMillis, 36)),
           entry.type,
           Instant.ofEpochMilli(entry.wallMillis).toString(),
           new ChangeData(entry.event, null, null, null, null, null, null, null, null));
@@ -162,12 +238,11 @@ final class DocumentChangeSource implements ChangeSource {
                 .formatHex(WorkspaceKeys.sha256().digest(content.getBytes(UTF_8)), 0, 12),
         entry.type,
         Instant.ofEpochSecond(scan.scan().seconds()).toString(),
-        toScanChange(scan));
+        scans.apply(scan));
   }
 
   private ChangeData toScanChange(StoredScan stored) {
-    ChangeData bare =
-        new ChangeData(stored.event(), null, null, null, null, null, null, null, stored.entrance());
+    ChangeData bare = withoutPlace(stored);
     EventMetadata event;
     try {
       event =
@@ -179,18 +254,23 @@ final class DocumentChangeSource implements ChangeSource {
       }
       return bare;
     }
-    // A phone can name any place.
-    return event.readOr(
-        bare,
-        (view, seen) ->
-            stored.scan().object() >= seen.venue().objectCount()
-                ? bare
-                : toScanChange(view, seen, stored));
+
+    return event.readOr(bare, (view, seen) -> toScanChange(view, seen, stored));
+  }
+
+  private static ChangeData withoutPlace(StoredScan stored) {
+    return new ChangeData(
+        stored.event(), null, null, null, null, null, null, null, stored.entrance());
   }
 
   /** A scan has only a hash of its order, which is matched against the owners of the place. */
-  private static ChangeData toScanChange(ShardView view, EventView event, StoredScan stored) {
+  private static ChangeData toScanChange(
+      ShardView view, @Nullable EventView event, StoredScan stored) {
     int object = stored.scan().object();
+    // A phone can name any place.
+    if (event == null || object >= event.venue().objectCount()) {
+      return withoutPlace(stored);
+    }
     Stream<String> owners =
         event.venue().areaOf(object) < 0
             ? Stream.of(event.order(object))

@@ -72,7 +72,9 @@ final class FeedIndex {
                       "INSERT INTO spans VALUES (?, ?, ?, ?, ?)",
                       sourceKey(document.workspace(), prefix),
                       document.name(),
-                      ScanStore.firstRevision(document),
+                      DepartedChanges.KIND.matches(document.name())
+                          ? DepartedChanges.entriesIn(document).getFirst().revision()
+                          : ScanStore.firstRevision(document),
                       document.revision(),
                       id)));
     }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.changes;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.cell.CellCall;
@@ -11,10 +12,14 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,21 +31,42 @@ import org.jspecify.annotations.Nullable;
 final class MergedChangeFeed {
   private static final String SEPARATOR = "_";
 
+  /** A page follows moved groups from cell to cell, up to this many calls. */
+  private static final int MAX_READS = 2 * Cell.MAX_CELLS;
+
   private final Cells cells;
+  private final EventHomes homes;
   private final ChangeFeed local;
-  private final CellCall<Read, ChangePage> read;
+  private final CellCall<Read, Part> read;
   private final CellCall<Empty, Latest> latest;
 
   @Json
-  record Read(String workspace, Set<String> events, Set<String> types, String after, int limit) {}
+  record Read(
+      String workspace,
+      Set<String> events,
+      Set<String> types,
+      String after,
+      int limit,
+      @Nullable List<String> others) {}
+
+  /**
+   * One cell's page.
+   *
+   * @param awaited the incarnations of cells whose earlier changes of a moved group must be read
+   *     first
+   */
+  @Json
+  record Part(
+      List<WorkspaceChange> items, String cursor, boolean more, @Nullable Set<Long> awaited) {}
 
   @Json
   record Latest(String cursor) {}
 
-  MergedChangeFeed(Cells cells, ChangeFeed local) {
+  MergedChangeFeed(Cells cells, ChangeFeed local, EventHomes homes) {
+    this.homes = homes;
     this.cells = cells;
     this.local = local;
-    this.read = cells.define("changes", Read.class, ChangePage.class, this::readLocal);
+    this.read = cells.define("changes", Read.class, Part.class, this::readLocal);
     this.latest =
         cells.define(
             "latest-change",
@@ -50,8 +76,16 @@ final class MergedChangeFeed {
   }
 
   /** Validates a consumer's position: a cursor, {@code now}, or null for the start. */
-  String resolveCursor(@Nullable String after) throws InterruptedException {
+  String resolveCursor(@Nullable String after, boolean ofOneEvent) throws InterruptedException {
     if ("now".equals(after)) {
+      if (ofOneEvent && cells.directory().isDivided()) {
+        // The event's home, which is this cell, may be cut off.
+        List<Cell> active = cells.directory().active();
+        Map<Cell, Latest> known = latest.onReachable(active, new Empty());
+        return active.stream()
+            .map(cell -> known.getOrDefault(cell, new Latest(startOf(cell).encode())).cursor)
+            .collect(Collectors.joining(SEPARATOR));
+      }
       return latest.onAll(new Empty()).stream()
           .map(Latest::cursor)
           .collect(Collectors.joining(SEPARATOR));
@@ -82,33 +116,72 @@ final class MergedChangeFeed {
       return new ChangePage(page.items(), String.join(SEPARATOR, reached.values()), page.more());
     }
     List<WorkspaceChange> items = new ArrayList<>();
-    boolean more = false;
-    // A request for one event has been routed to its home.
+    Map<Cell, Boolean> unfinished = new HashMap<>();
+
     List<Cell> active =
-        filter.events().isEmpty() ? cells.directory().active() : List.of(cells.directory().own());
+        new ArrayList<>(
+            filter.events().isEmpty()
+                ? cells.directory().active()
+                : List.of(cells.numbered(homes.findCommon(List.copyOf(filter.events())))));
     for (int at = 0; at < active.size(); at++) {
       Cell cell = active.get(at);
       // Equal shares, so that one cell's backlog does not starve the others.
       int share = Math.ceilDiv(limit - items.size(), active.size() - at);
       ChangeFeedCursor start = startOf(cell);
       String cursor = reached.getOrDefault(start.incarnation(), start.encode());
-      ChangePage page =
+      Part page =
           read.on(
               cell,
               new Read(
-                  filter.workspace(), filter.events(), filter.types().wanted(), cursor, share));
+                  filter.workspace(),
+                  filter.events(),
+                  filter.types().wanted(),
+                  cursor,
+                  share,
+                  List.copyOf(reached.values())));
       items.addAll(page.items());
-      more |= page.more();
+
       reached.put(start.incarnation(), page.cursor());
+      Set<Long> awaited = Objects.requireNonNullElse(page.awaited, Set.of());
+      if (!awaited.isEmpty() && items.size() < limit && active.size() < MAX_READS) {
+        cells.directory().active().stream()
+            .filter(other -> awaited.contains(other.incarnation()))
+            .forEach(active::add);
+        active.add(cell);
+      }
+      unfinished.put(cell, page.more || !awaited.isEmpty());
     }
-    return new ChangePage(items, String.join(SEPARATOR, reached.values()), more);
+    return new ChangePage(
+        items, String.join(SEPARATOR, reached.values()), unfinished.containsValue(true));
   }
 
-  private ChangePage readLocal(Read request) {
-    return local.read(
-        new ChangeFilter(request.workspace, request.events, new ChangeTypeFilter(request.types)),
-        ChangeFeedCursor.parse(request.after),
-        request.limit);
+  private Part readLocal(Read request) {
+    Set<Long> awaited = new HashSet<>();
+    List<String> others = request.others;
+    Predicate<ChangeFeedCursor> isUnread =
+        needed -> {
+          boolean unread =
+              others != null
+                  && cells.directory().isOtherIncarnation(needed.incarnation())
+                  && others.stream()
+                      .map(ChangeFeedCursor::parse)
+                      .noneMatch(
+                          cursor ->
+                              cursor.incarnation() == needed.incarnation()
+                                  && cursor.hasReached(needed));
+          if (unread) {
+            awaited.add(needed.incarnation());
+          }
+          return unread;
+        };
+    ChangePage page =
+        local.read(
+            new ChangeFilter(
+                request.workspace, request.events, new ChangeTypeFilter(request.types)),
+            ChangeFeedCursor.parse(request.after),
+            request.limit,
+            isUnread);
+    return new Part(page.items(), page.cursor(), page.more(), awaited);
   }
 
   private ChangeFeedCursor startOf(Cell cell) {

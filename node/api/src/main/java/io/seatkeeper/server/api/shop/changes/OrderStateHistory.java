@@ -65,4 +65,9 @@ final class OrderStateHistory {
       readVersion = page.next();
     }
   }
+
+  synchronized Set<Long> allRepeats() {
+    readUpToVersion(Long.MAX_VALUE);
+    return Set.copyOf(repeats);
+  }
 }

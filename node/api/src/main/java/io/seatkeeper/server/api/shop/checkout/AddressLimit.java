@@ -11,28 +11,39 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.cell.MovingGroup;
+import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The purchase limit by email address. Addresses must not reach the sales log, so each order takes
  * the next numbered record of its address in the personal data log. Of two concurrent orders only
  * one gets a number; the other counts again. Whether an order still counts is read from the engine.
  */
-public final class AddressLimit {
+public final class AddressLimit implements MoveParticipant {
 
   public static final PersonalDataKind<Purchase> KIND =
       new PersonalDataKind<>(
-          "purchase", Purchase.class, BelongsTo.ORDER, Location.CELL, OnGoLive.SKIP_SALES);
+          "purchase",
+          Purchase.class,
+          (_, content) -> Json.lenientType(Purchase.class).fromJson(content.toArray()).group,
+          Location.CELL,
+          OnGoLive.SKIP_SALES);
 
   private static final String REMOVED = "removed/";
 
@@ -42,7 +53,7 @@ public final class AddressLimit {
 
   /** An order that was placed with an address. */
   @io.avaje.jsonb.Json
-  record Purchase(String mail, String reference) {}
+  record Purchase(String mail, String reference, @Nullable String group) {}
 
   /** An event that has a purchase limit. */
   record LimitedEvent(int number, String key, int limit, Venue venue) {
@@ -93,7 +104,7 @@ public final class AddressLimit {
     String workspace = order.event().workspace();
     String reference = order.order().reference();
     String prefix = keyPrefix(order.event(), event, mail);
-    Purchase purchase = new Purchase(mail, reference);
+    Purchase purchase = new Purchase(mail, reference, order.event().group());
     long ends = retention.endWallMillis(workspace, event.key, true);
     while (true) {
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
@@ -156,18 +167,18 @@ public final class AddressLimit {
    */
   void recordAddressRemoval(String workspace, String reference, String mail)
       throws InterruptedException {
-    OptionalLong ends =
+    PersonalDataRecord last =
         purchaseRecords(workspace, reference, mail).stream()
-            .mapToLong(PersonalDataRecord::endsWallMillis)
-            .max();
-    if (ends.isPresent()) {
+            .max(Comparator.comparingLong(PersonalDataRecord::endsWallMillis))
+            .orElse(null);
+    if (last != null) {
       personalData.store(
           workspace,
           KIND,
           REMOVED + reference,
           PersonalDataChange.ANY_REVISION,
-          ends.getAsLong(),
-          new Purchase(mail, reference));
+          last.endsWallMillis(),
+          new Purchase(mail, reference, KIND.parse(last).group));
     }
   }
 
@@ -209,5 +220,31 @@ public final class AddressLimit {
                     orders.findOrNull(record.workspace(), event.key, orderReference(record))))
         .mapToInt(found -> event.quantityIn(found.order()))
         .sum();
+  }
+
+  /** Adds the group to records that an earlier release has written. */
+  @Override
+  public void prepareMove(MovingGroup group) throws InterruptedException {
+    List<OrderView> its = group.shard().read(view -> view.indexes().ordersOfGroup(group.name()));
+    Set<String> references = its.stream().map(OrderView::reference).collect(Collectors.toSet());
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (String workspace : group.workspaces()) {
+      for (PersonalDataRecord record : personalData.scan(workspace, KIND, "")) {
+        Purchase purchase = KIND.parse(record);
+        if (purchase.group == null && references.contains(purchase.reference)) {
+          changes.add(
+              KIND.put(
+                  workspace,
+                  record.key(),
+                  record.revision(),
+                  record.endsWallMillis(),
+                  new Purchase(purchase.mail, purchase.reference, group.name())));
+        }
+      }
+    }
+    for (List<PersonalDataChange> batch :
+        changes.stream().gather(Gatherers.windowFixed(200)).toList()) {
+      personalData.apply(batch);
+    }
   }
 }

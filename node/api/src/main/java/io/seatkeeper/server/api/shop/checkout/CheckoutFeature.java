@@ -31,12 +31,9 @@ public final class CheckoutFeature extends ApiFeature {
       TicketHolders holders) {
     PersonalDataStore personalData = context.personalData();
     checkoutForm = new CheckoutForm(checkoutSettings, sellers, context.time());
-    checkoutGuard =
-        new CheckoutGuard(
-            checkoutSettings,
-            sellers,
-            personalData,
-            new AddressLimit(orders, personalData, retention));
+    AddressLimit addressLimit = new AddressLimit(orders, personalData, retention);
+    addMoveParticipant(addressLimit);
+    checkoutGuard = new CheckoutGuard(checkoutSettings, sellers, personalData, addressLimit);
     consents =
         new MarketingConsents(
             context.catalogue(),

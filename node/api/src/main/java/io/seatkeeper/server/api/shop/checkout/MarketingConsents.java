@@ -20,7 +20,7 @@ import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -41,7 +41,7 @@ public final class MarketingConsents {
 
   public static final PersonalDataKind<Consent> KIND =
       new PersonalDataKind<>(
-          "consent", Consent.class, BelongsTo.WORKSPACE, Location.CELL, OnGoLive.SKIP_SALES);
+          "consent", Consent.class, RecordGroup.inKey(2, 3), Location.CELL, OnGoLive.SKIP_SALES);
 
   private static final String PENDING = "pending/";
   private static final String GIVEN = "given/";
@@ -157,13 +157,14 @@ public final class MarketingConsents {
             .map(record -> KIND.erase(workspace, record.key()))
             .toList();
     personalData.apply(removals);
+    personalData.fences().requireNoneIncoming();
     return removals.size();
   }
 
   /** The consents of bought orders. */
   Stream<Consent> listConfirmed(String workspace) throws InterruptedException {
     confirmBought(workspace);
-    return personalData.records(workspace, KIND, GIVEN).stream().map(KIND::parse);
+    return personalData.scan(workspace, KIND, GIVEN).stream().map(KIND::parse);
   }
 
   ScheduledTask start(Scheduler scheduler) {
@@ -182,7 +183,7 @@ public final class MarketingConsents {
 
   private void confirmBought(String workspace) throws InterruptedException {
     List<List<PersonalDataChange>> changes =
-        personalData.records(workspace, KIND, PENDING).stream()
+        personalData.scan(workspace, KIND, PENDING).stream()
             .map(this::confirmationChanges)
             .filter(each -> !each.isEmpty())
             .toList();

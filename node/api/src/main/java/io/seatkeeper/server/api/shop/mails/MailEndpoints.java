@@ -113,7 +113,8 @@ public final class MailEndpoints {
   /** Each revision of the event's details is announced once, even if the request is repeated. */
   private long minMailNumber(EventMetadata metadata, String kind) {
     return kind.equals(NotificationService.CHANGED)
-        ? Math.max(1, eventDetails.get(metadata.workspace(), metadata.key()).revision())
+        ? Math.max(
+            1, eventDetails.editionOf(eventDetails.get(metadata.workspace(), metadata.key())))
         : 1;
   }
 

@@ -117,7 +117,14 @@ public final class MailsFeature extends ApiFeature {
     context.workers().registerHandler(MailWorker.KIND, worker);
     OutboxSender outboxSender =
         new OutboxSender(
-            outbox, abandonedMails, transport, context.workers(), handover, budget, context.time());
+            outbox,
+            abandonedMails,
+            transport,
+            context.workers(),
+            handover,
+            budget,
+            context.time(),
+            context.cells().moves());
     OrderNotificationTask task =
         new OrderNotificationTask(
             context.shards(),
@@ -127,7 +134,8 @@ public final class MailsFeature extends ApiFeature {
             orderSearch,
             notifications,
             reminders,
-            outboxSender);
+            outboxSender,
+            context.cells().moves());
     onClose(task::close);
     schedule(task::start);
     schedule(linkRecovery::start);

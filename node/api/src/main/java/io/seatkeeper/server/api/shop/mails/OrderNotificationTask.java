@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -11,9 +12,13 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.shop.orders.OrderSearch;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -21,6 +26,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -45,6 +51,8 @@ public final class OrderNotificationTask implements AutoCloseable {
   private static final int MAX_BACKLOG = 100_000;
 
   private final TimeSource time;
+  private final Queue<CellMove> resumedGroups = new ConcurrentLinkedQueue<>();
+  private final CellMoves moves;
   private final ShardRouter shards;
   private final OrderService orders;
   private final OrderSearch search;
@@ -67,7 +75,9 @@ public final class OrderNotificationTask implements AutoCloseable {
       OrderSearch search,
       NotificationService notifications,
       EventReminders reminders,
-      OutboxSender outboxSender) {
+      OutboxSender outboxSender,
+      CellMoves moves) {
+    this.moves = moves;
     this.shards = shards;
     this.personalData = personalData;
     this.time = time;
@@ -77,6 +87,12 @@ public final class OrderNotificationTask implements AutoCloseable {
     this.reminders = reminders;
     this.outboxSender = outboxSender;
     this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> onChanges(shard, changes));
+    moves.addListener(
+        move -> {
+          if (move.phase() == CellMove.Phase.HOME) {
+            resumedGroups.add(move);
+          }
+        });
   }
 
   private record EventName(String key, String workspace, String group) {
@@ -117,6 +133,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     backlog = false;
     if (!personalData.isLeader() || !notifications.isMailEnabled()) {
       leading = false;
+      resumedGroups.clear();
       clearChangedOrders();
       outboxSender.stopSending();
       return;
@@ -130,6 +147,7 @@ public final class OrderNotificationTask implements AutoCloseable {
       leading = true;
       remindedNanos = time.nanos() - REMINDERS_NANOS;
     }
+    checkResumedGroups();
     checkChangedOrders();
     List<LoadedOrder> mailed = new ArrayList<>();
     for (Waiting sent = outboxSender.pollSentMail();
@@ -139,7 +157,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     }
     queueDueMails(mailed);
     if (time.nanos() - remindedNanos > REMINDERS_NANOS) {
-      reminders.queueDueReminders();
+      PeriodicTask.runLoggingFailure("reminders", reminders::queueDueReminders);
       remindedNanos = time.nanos();
     }
     backlog = outboxSender.runRound(workspaces());
@@ -176,13 +194,38 @@ public final class OrderNotificationTask implements AutoCloseable {
 
   private Optional<LoadedOrder> findOrder(ChangedOrder changed) {
     EventName event = changed.shard.read(view -> EventName.of(view.event(changed.event)));
-    return event == null || personalData.buyer(event.workspace, event.group, changed.order) == null
+    return event == null
+            || !isAtHome(event.group)
+            || personalData.buyer(event.workspace, event.group, changed.order) == null
         ? Optional.empty()
         : findOrder(event.workspace, event.key, changed.order);
   }
 
   private Optional<LoadedOrder> findOrder(String workspace, String event, String order) {
-    return Optional.ofNullable(orders.findOrNull(workspace, event, order));
+    return isAtHome(EventDirectory.groupOf(event))
+        ? Optional.ofNullable(orders.findOrNull(workspace, event, order))
+        : Optional.empty();
+  }
+
+  private boolean isAtHome(String group) {
+    return moves.phaseOf(group) == CellMove.Phase.HOME;
+  }
+
+  /** No cell queues a group's emails while it moves. */
+  private void checkResumedGroups() {
+    for (CellMove move = resumedGroups.peek(); move != null; move = resumedGroups.peek()) {
+      String group = move.group();
+      Shard shard = Objects.requireNonNullElse(shards.named(move.shard()), shards.catalogue());
+      CommandDispatcher.catchUp(List.of(shard), CellMoves.PATIENCE);
+      long since = time.millis() - LOOKBACK_MILLIS;
+      for (OrderView order : shard.read(view -> view.indexes().ordersOfGroup(group))) {
+        if (order.changedWallMillis() >= since) {
+          changedOrders.add(new ChangedOrder(shard, order.event(), order.reference()));
+          count.incrementAndGet();
+        }
+      }
+      resumedGroups.remove();
+    }
   }
 
   private void recoverRateLimits() {

@@ -4,6 +4,8 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.shop.mails.MailBackoff.Delay;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.SmtpClient;
 import io.seatkeeper.server.problem.ProblemException;
@@ -48,6 +50,7 @@ public final class OutboxSender implements AutoCloseable {
           .formatted(MailRateLimiter.MAX_PER_HOUR);
 
   private final TimeSource time;
+  private final CellMoves moves;
   private final BackgroundBudget.Share budget;
   private final MailResults results;
   private final MailOutbox mailOutbox;
@@ -82,7 +85,9 @@ public final class OutboxSender implements AutoCloseable {
       WorkerPool workers,
       Duration handover,
       BackgroundBudget.Share budget,
-      TimeSource time) {
+      TimeSource time,
+      CellMoves moves) {
+    this.moves = moves;
     this.mailOutbox = mailOutbox;
     this.abandoned = abandoned;
     this.transport = transport;
@@ -124,7 +129,7 @@ public final class OutboxSender implements AutoCloseable {
       listing.refresh(
           workspaces.stream()
               .flatMap(mailOutbox::queuedMails)
-              .filter(mail -> !abandoned.isOnHold(mail)));
+              .filter(mail -> !abandoned.isOnHold(mail) && !isMoving(mail)));
     }
     return time.nanos() - leadsSinceNanos >= handover.toNanos() && dispatchDueMails();
   }
@@ -214,7 +219,7 @@ public final class OutboxSender implements AutoCloseable {
   private @Nullable Delay send(Waiting mail, Delay before, MailConnection connection)
       throws InterruptedException {
     MailTransport.Session session = transport.currentSession();
-    if (session == null || !mailOutbox.isStillQueued(mail)) {
+    if (session == null || isMoving(mail) || !mailOutbox.isStillQueued(mail)) {
       return Delay.NONE;
     }
     if (!globalDelay.hasElapsed(time.nanos())) {
@@ -299,6 +304,11 @@ public final class OutboxSender implements AutoCloseable {
       }
     }
     return Delay.NONE;
+  }
+
+  /** Its result could not be recorded any more, and the next cell would send it again. */
+  private boolean isMoving(Waiting mail) {
+    return moves.phaseOf(mail.group()) != CellMove.Phase.HOME;
   }
 
   private static Result droppedResult(Waiting mail) {

@@ -6,6 +6,7 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
@@ -19,10 +20,12 @@ import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.DisputedPayment;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.Disputes;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.KeptDispute;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -57,7 +60,7 @@ public final class DisputeStore implements DisputeSink {
           "dispute/",
           KeptDispute.class,
           KeptDispute.NONE,
-          new DocumentOwner.Workspace(),
+          new DocumentOwner.Group(DisputeStore::groupOf),
           Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.KEEP_LATEST,
@@ -76,6 +79,7 @@ public final class DisputeStore implements DisputeSink {
           .thenComparing(DisputedPayment::openedAt, Comparator.reverseOrder());
 
   private final TimeSource time;
+  private final CellMoves moves;
   private final Shard catalogue;
   private final EventDirectory events;
   private final EventArchive archive;
@@ -86,7 +90,9 @@ public final class DisputeStore implements DisputeSink {
       EventDirectory events,
       EventArchive archive,
       DocumentStores stores,
-      TimeSource time) {
+      TimeSource time,
+      CellMoves moves) {
+    this.moves = moves;
     this.events = events;
     this.archive = archive;
     this.time = time;
@@ -113,6 +119,12 @@ public final class DisputeStore implements DisputeSink {
   private ApiResponse list(Exchange exchange) {
     List<DisputedPayment> items =
         documents.list(exchange.credential().workspace()).entrySet().stream()
+            // A group that is moving has its documents in two cells.
+            .filter(
+                document ->
+                    moves
+                        .phaseOf(EventDirectory.groupOf(document.getValue().record().event()))
+                        .isWritable())
             .map(document -> toBody(document.getKey(), document.getValue().record()))
             .sorted(URGENT_FIRST)
             .toList();
@@ -247,5 +259,10 @@ public final class DisputeStore implements DisputeSink {
         documents.delete(workspace, document.getKey());
       }
     }
+  }
+
+  private static String groupOf(StoredDocument document) {
+    return EventDirectory.groupOf(
+        Json.lenientType(KeptDispute.class).fromJson(document.bytes().toArray()).event());
   }
 }

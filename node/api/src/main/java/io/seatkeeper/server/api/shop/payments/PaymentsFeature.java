@@ -67,7 +67,8 @@ public final class PaymentsFeature extends ApiFeature {
             context.events(),
             context.archive(),
             context.stores(),
-            context.time());
+            context.time(),
+            context.cells().moves());
     addRoutes(disputes.route());
     addRoutes(new PaymentWebhookEndpoint(settings.providers()).route());
     addRoutes(

@@ -59,7 +59,7 @@ public final class TillStore {
           "collected/",
           Collected.class,
           Collected.NONE,
-          new DocumentOwner.Workspace(),
+          DocumentOwner.Group.IN_NAME,
           Location.CELL,
           OnGoLive.SKIP_TILLS,
           OnRestore.KEEP_LATEST,

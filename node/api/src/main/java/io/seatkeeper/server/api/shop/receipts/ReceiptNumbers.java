@@ -21,8 +21,10 @@ import io.seatkeeper.server.problem.ProblemException;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Receipt numbers: the event's key in upper case and a sequence number, {@code GALA-2027-000123}.
@@ -40,7 +42,7 @@ public final class ReceiptNumbers {
       new DocumentKind<>(
           "series/",
           Series.class,
-          new Series(0),
+          new Series(0, null),
           new DocumentOwner.EventNumber(),
           Location.CELL,
           OnGoLive.SKIP_SALES,
@@ -52,8 +54,8 @@ public final class ReceiptNumbers {
       new DocumentKind<>(
           "prefix/",
           Series.class,
-          new Series(0),
-          new DocumentOwner.Workspace(),
+          new Series(0, null),
+          DocumentOwner.Group.IN_NAME,
           Location.CELL,
           OnGoLive.SKIP_SALES,
           OnRestore.KEEP_LATEST,
@@ -67,9 +69,13 @@ public final class ReceiptNumbers {
   private final DocumentStore<CheckoutSettings> settings;
   private final Map<Integer, String> prefixCache = new ConcurrentHashMap<>();
 
-  /** An event's ordinal among those that have had its key, from 1. */
+  /**
+   * An event's ordinal among those that have had its key, or those with short numbers, from 1.
+   *
+   * @param cell the one that has counted it, if the event has moved since
+   */
   @io.avaje.jsonb.Json
-  record Series(int series) {}
+  record Series(int series, @Nullable Integer cell) {}
 
   ReceiptNumbers(EventArchive archive, DocumentStores stores, int cell) {
     this.cell = cell;
@@ -91,7 +97,7 @@ public final class ReceiptNumbers {
       String name = event + "." + series;
       beginning =
           prefixes.get(order.workspace(), name).revision() != 0 || usesShortNumbers(order, event)
-              ? cellPrefix() + "E" + assignShortPrefix(order.workspace(), name) + "/"
+              ? formatShortPrefix(assignShortPrefix(order.workspace(), name))
               : event.toUpperCase(Locale.ROOT) + (series == 1 ? "" : "/" + series);
       prefixCache.put(order.event(), beginning);
     }
@@ -116,13 +122,14 @@ public final class ReceiptNumbers {
     return Boolean.TRUE.equals(its.shortReceiptNumbers());
   }
 
-  private int assignShortPrefix(String workspace, String name) {
-    int known = prefixes.get(workspace, name).record().series;
-    if (known > 0) {
+  private Series assignShortPrefix(String workspace, String name) {
+    Series known = prefixes.get(workspace, name).record();
+    if (known.series > 0) {
       return known;
     }
-    Series next = updateSeries(prefixes, workspace, "last", last -> new Series(last.series + 1));
-    return updateSeries(prefixes, workspace, name, was -> was.series > 0 ? was : next).series;
+    Series next =
+        updateSeries(prefixes, workspace, "last", last -> new Series(last.series + 1, null));
+    return updateSeries(prefixes, workspace, name, was -> was.series > 0 ? was : next);
   }
 
   private static Series updateSeries(
@@ -153,7 +160,7 @@ public final class ReceiptNumbers {
             Math.max(series, storedSeries(earlier.name().workspace(), earlier.name().number())) + 1;
       }
     }
-    return series == 1 ? 1 : pinSeries(workspace, number, new Series(series));
+    return series == 1 ? 1 : pinSeries(workspace, number, new Series(series, null));
   }
 
   private int storedSeries(String workspace, int number) {
@@ -178,7 +185,8 @@ public final class ReceiptNumbers {
   }
 
   /** Each cell counts its own events, so that it issues receipts while it is isolated. */
-  private String cellPrefix() {
-    return cell == Cell.PRIMARY ? "" : "C" + cell;
+  private String formatShortPrefix(Series prefix) {
+    int counter = Objects.requireNonNullElse(prefix.cell, cell);
+    return (counter == Cell.PRIMARY ? "" : "C" + counter) + "E" + prefix.series + "/";
   }
 }

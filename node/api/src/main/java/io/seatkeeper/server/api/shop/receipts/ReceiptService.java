@@ -13,6 +13,7 @@ import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
+import io.seatkeeper.server.cell.MoveParticipant;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore.KeptRecipient;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReceiptService {
   private final EventArchive archive;
+  private final MovedReceipts moved;
   private final PaidOrderHistory history;
   private final ReceiptWordingArchive receiptWordingArchive;
   private final TaxStore taxes;
@@ -58,6 +60,7 @@ public final class ReceiptService {
     this.rates = new TaxRateIndex(orderIndex, taxes.documents());
     this.recipients = new ReceiptRecipientStore(personalData);
     this.numbers = new ReceiptNumbers(archive, stores, cell);
+    this.moved = new MovedReceipts(stores, receiptWordingArchive, cell);
   }
 
   PaidOrderHistory orderHistory() {
@@ -97,9 +100,8 @@ public final class ReceiptService {
         order.currency(),
         PriceBodies.currencyDecimals(order.currency()),
         archive.workspaceMode(shown.workspace()) == Mode.TEST,
-        receiptWordingArchive.sellerAt(
-            shown.workspace(),
-            revisions.isEmpty() ? Long.MAX_VALUE : revisions.getFirst().wallMillis()),
+        moved.sellerAt(
+            order, revisions.isEmpty() ? Long.MAX_VALUE : revisions.getFirst().wallMillis()),
         findRecipient(shown.workspace(), order),
         orderTaxes == null ? null : orderTaxes.included(),
         orderTaxes == null ? null : orderTaxes.name(),
@@ -124,5 +126,9 @@ public final class ReceiptService {
   ReceiptBuilder newBuilder(String workspace, @Nullable Shard home) {
     return new ReceiptBuilder(
         workspace, home, new OrderMapper(archive, home), receiptWordingArchive, taxes, numbers);
+  }
+
+  MoveParticipant moveParticipant() {
+    return moved;
   }
 }

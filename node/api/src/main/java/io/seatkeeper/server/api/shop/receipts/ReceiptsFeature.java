@@ -52,6 +52,7 @@ public final class ReceiptsFeature extends ApiFeature {
             context.auditLog(),
             context.restores(),
             receipts);
+    addMoveParticipant(receipts.moveParticipant());
   }
 
   public TaxStore taxes() {

@@ -8,7 +8,7 @@ import io.seatkeeper.server.api.shop.resale.ResaleBodies.NewEntry;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.lifecycle.PersonalDataKind.BelongsTo;
+import io.seatkeeper.server.lifecycle.RecordGroup;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class WaitingContacts {
 
   public static final PersonalDataKind<Contact> KIND =
       new PersonalDataKind<>(
-          "waiting", Contact.class, BelongsTo.EVENT, Location.CELL, OnGoLive.SKIP_SALES);
+          "waiting", Contact.class, RecordGroup.inKey(0, 2), Location.CELL, OnGoLive.SKIP_SALES);
 
   private final PersonalDataStore personalData;
 

@@ -12,6 +12,8 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.cell.MovingGroup;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -33,13 +35,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Stores an event's check-in scans in documents such as {@code scan/gala.P4f1c09ab37de.0001}. Each
  * scanner has its own documents and numbers its scans, so duplicate or out-of-order scans are
  * stored once, in order.
  */
-public final class ScanStore {
+public final class ScanStore implements MoveParticipant {
 
   public static final DocumentKind<Bytes> KIND =
       new DocumentKind<>(
@@ -227,5 +230,24 @@ public final class ScanStore {
         .flatMap(phone -> phone.effectiveScans().stream())
         .map(PhoneScans.Ticket::of)
         .collect(Collectors.toSet());
+  }
+
+  /** Drops the revisions of scans, which mean nothing in another cell's log. */
+  @Override
+  public List<StoredDocument> exportDocuments(MovingGroup group, String workspace) {
+    return Stream.concat(
+            Stream.of(KIND.prefix() + group.name() + "."),
+            group.numbers().stream()
+                .map(event -> DocumentStore.nameAfterDeletion(KIND, event) + SCANNER_SEPARATOR))
+        .flatMap(prefix -> catalogue.read(view -> view.documents(workspace, prefix)).stream())
+        .map(
+            document -> {
+              ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
+              return MoveParticipant.newDocument(
+                  workspace,
+                  document.name(),
+                  new ScanChunk(chunk.entrance(), chunk.scans()).write());
+            })
+        .toList();
   }
 }

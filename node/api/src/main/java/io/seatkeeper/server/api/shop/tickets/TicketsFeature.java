@@ -68,6 +68,7 @@ public final class TicketsFeature extends ApiFeature {
                 context.time())
             .routes());
     addRoutes(new TicketEndpoints(tickets, context.shards(), texts).routes());
+    addMoveParticipant(scans);
   }
 
   public TicketPlaceLookup places() {

@@ -1,0 +1,105 @@
+package io.seatkeeper.server.api.admin.moves;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.RemovePaper;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.GroupState;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMove.Phase;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.cell.MovingGroup;
+import io.seatkeeper.server.ticketing.personaldata.GroupFences;
+import io.seatkeeper.server.ticketing.personaldata.GroupFences.Fence;
+import io.seatkeeper.server.ticketing.personaldata.GroupFences.State;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+
+/** Removes a group from a cell that it has left, or never reached. Every step can be repeated. */
+record GroupEraser(
+    MoveLog log, GroupDocuments documents, GroupFences fences, List<MoveParticipant> participants) {
+  private static final int BATCH = 1000;
+
+  /** Routes the group's requests to its new home, and removes it from its shard. */
+  CellMove removeFromShard(CellMove departed) throws InterruptedException {
+    String group = departed.group();
+    log.send(
+        log.catalogue(),
+        new Command.UpdatePlacement(group, Cell.placementName(departed.peer()), departed.epoch()));
+    hideRecords(departed);
+    log.catchUp();
+    CellMove next = departed.in(Phase.ERASING);
+    for (Shard shard : log.shards().eventShards()) {
+      MovingGroup leaving = MovingGroup.readFrom(shard, group);
+      if (!leaving.events().isEmpty()
+          || shard.read(view -> view.group(group).state()) == GroupState.FROZEN) {
+        // A restored cell may have a copy that is not frozen.
+        log.send(
+            shard,
+            new Command.FreezeGroup(group, departed.epoch(), Cell.placementName(departed.peer())));
+        List<StoredDocument> left =
+            participants.stream()
+                .flatMap(participant -> participant.documentsLeftBehind(leaving, departed).stream())
+                .toList();
+        log.requireCurrent(departed);
+        for (StoredDocument document : left) {
+          log.send(
+              log.catalogue(),
+              new StorePaper(
+                  document.workspace(),
+                  document.name(),
+                  PaperCommand.ANY_REVISION,
+                  document.bytes()));
+        }
+        log.send(shard, new Command.ForgetGroup(group, departed.epoch()));
+        next = next.withEvents(leaving.numbers());
+      }
+    }
+    return log.advance(departed, next);
+  }
+
+  private void hideRecords(CellMove move) throws InterruptedException {
+    log.requireCurrent(move);
+    var _ =
+        fences.replace(
+            move.group(),
+            fence -> fence.map(Fence::epoch).orElse(0L) <= move.epoch(),
+            new Fence(State.GONE, move.epoch(), 0),
+            List.of());
+  }
+
+  /** Each write names the revision that it removes, so none can hit the group after its return. */
+  void eraseData(CellMove move) throws InterruptedException {
+    hideRecords(move);
+    Fence gone = new Fence(State.GONE, move.epoch(), 0);
+    List<PersonalDataRecord> records = fences.recordsOf(move.group());
+    log.requireCurrent(move);
+    for (List<PersonalDataChange> batch :
+        records.stream()
+            .map(
+                record ->
+                    PersonalDataChange.erase(
+                        record.workspace(), record.kind(), record.key(), record.revision()))
+            .gather(Gatherers.windowFixed(BATCH))
+            .toList()) {
+      if (!fences.replace(move.group(), Optional::isPresent, gone, batch)) {
+        throw MoveLog.superseded();
+      }
+    }
+    for (Shard shard : log.shards().shards()) {
+      List<StoredDocument> all = documents.list(shard, move.group(), move.events(), _ -> true);
+      log.requireCurrent(move);
+      log.sendAll(
+          shard,
+          all.stream()
+              .map(each -> new RemovePaper(each.workspace(), each.name(), each.revision()))
+              .toList());
+    }
+  }
+}

@@ -1,0 +1,145 @@
+package io.seatkeeper.server.api.admin.moves;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.state.ShardPlacementView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.cell.CellMove.Phase;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells every cell where moved groups are; the highest epoch wins. A restored cell has a new id, so
+ * it is told everything again, and gives up the groups that left after its restore point.
+ */
+final class HomeGossip {
+  private static final Logger LOG = LoggerFactory.getLogger(HomeGossip.class);
+  private static final int BATCH = 500;
+
+  private final Cells cells;
+  private final MoveLog log;
+  private final CellCall<Homes, Homes> tell;
+  private final CellCall<Empty, Homes> ask;
+  private final Map<UUID, Set<Home>> told = new ConcurrentHashMap<>();
+
+  @Json
+  record Home(String group, int cell, long epoch) {}
+
+  @Json
+  record Homes(List<Home> all) {}
+
+  HomeGossip(Cells cells, MoveLog log) {
+    this.cells = cells;
+    this.log = log;
+    this.tell = cells.define("tell-homes", Homes.class, Homes.class, this::learn);
+    this.ask =
+        cells.define(
+            "ask-homes",
+            Empty.class,
+            Homes.class,
+            _ -> {
+              log.catchUp();
+              return new Homes(
+                  log.catalogue().read(ShardView::placements).stream()
+                      .filter(placed -> placed.epoch() > 1)
+                      .map(this::toHome)
+                      .toList());
+            });
+  }
+
+  private Home toHome(ShardPlacementView placed) {
+    return new Home(
+        placed.group(), Cell.ofPlacement(placed).orElse(cells.directory().self()), placed.epoch());
+  }
+
+  /** New events follow the primary cell's placements, so it must be able to learn of a move. */
+  void requirePrimary() throws InterruptedException {
+    var _ = tell.onPrimary(new Homes(List.of()));
+  }
+
+  void spread() throws InterruptedException {
+    List<Home> homes =
+        cells.moves().all().stream()
+            .flatMap(move -> Stream.ofNullable(log.placement(move.group())))
+            .map(this::toHome)
+            .toList();
+    for (Cell cell : cells.directory().without(cells.directory().own()).active()) {
+      Set<Home> known = told.computeIfAbsent(cell.cluster(), _ -> ConcurrentHashMap.newKeySet());
+      List<Home> news = homes.stream().filter(home -> !known.contains(home)).limit(BATCH).toList();
+      if (!news.isEmpty()) {
+        PeriodicTask.runLoggingFailure(
+            "cell-moves", () -> known.addAll(tell.on(cell, new Homes(news)).all));
+      }
+    }
+  }
+
+  void learnFrom(Cell other) throws InterruptedException {
+    // A cell that does not know this call has had no moves.
+    for (Homes homes : ask.onReachable(List.of(other), new Empty()).values()) {
+      var _ = learn(homes);
+    }
+  }
+
+  /** Returns those that need not be told again. */
+  private Homes learn(Homes homes) throws InterruptedException {
+    log.requireVersion(VersionedFeature.CELL_MOVES.sinceVersion());
+    List<Home> learnt = new ArrayList<>();
+    for (Home home : homes.all) {
+      ShardPlacementView placed = log.placement(home.group);
+      if ((placed != null && placed.epoch() >= home.epoch) || adopt(home)) {
+        learnt.add(home);
+      }
+    }
+    return new Homes(learnt);
+  }
+
+  private boolean adopt(Home home) throws InterruptedException {
+    CellMove move = log.latest(home.group);
+    ShardPlacementView placed = log.placement(home.group);
+    if (placed != null && placed.epoch() >= home.epoch) {
+      return true;
+    }
+    // The steps of a move update the placement themselves.
+    if (move != null
+        && !move.phase().isSettled()
+        && move.phase() != Phase.COPYING
+        && move.phase() != Phase.FROZEN) {
+      return false;
+    }
+    String local = placed == null || Cell.ofPlacement(placed).isPresent() ? null : placed.shard();
+    String shard = Cell.placementName(home.cell);
+    if (home.cell == cells.directory().self()) {
+      LOG.error(
+          "Group {} moved here after this cell's restore point. Restore a later backup to get its"
+              + " latest state.",
+          home.group);
+      shard = Objects.requireNonNullElse(local, log.shards().eventShards().getFirst().name());
+      if (move != null && !move.phase().isSettled()) {
+        return false;
+      }
+      log.advance(move, CellMove.after(move, home.group, home.epoch, Phase.HOME, home.cell, shard));
+    } else if (local != null) {
+      LOG.warn(
+          "Group {} left after this cell's restore point; erasing the outdated copy", home.group);
+      log.advance(
+          move, CellMove.after(move, home.group, home.epoch, Phase.DEPARTED, home.cell, local));
+    }
+    log.send(log.catalogue(), new Command.UpdatePlacement(home.group, shard, home.epoch));
+    return true;
+  }
+}

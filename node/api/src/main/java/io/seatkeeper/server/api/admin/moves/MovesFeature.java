@@ -1,0 +1,54 @@
+package io.seatkeeper.server.api.admin.moves;
+
+import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.lifecycle.DataKinds;
+import io.seatkeeper.server.ticketing.personaldata.GroupFences;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Wires both ends of moves between cells. */
+public final class MovesFeature extends ApiFeature {
+  private final CellMover mover;
+
+  public MovesFeature(
+      ApiContext context,
+      DataKinds kinds,
+      List<MoveParticipant> participants,
+      GlobalDataReplicator replicator,
+      Supplier<String> feedCursor) {
+    Cells cells = context.cells();
+    MoveLog log = new MoveLog(context.shards(), cells.moves());
+    GroupFences fences = context.personalData().fences();
+    GroupDocuments documents = new GroupDocuments(kinds, cells.moves());
+    GroupEraser eraser = new GroupEraser(log, documents, fences, participants);
+    MoveDestination destination = new MoveDestination(cells, log, fences, eraser, replicator);
+    HomeGossip gossip = new HomeGossip(cells, log);
+    mover =
+        new CellMover(
+            new MoveSource(
+                cells,
+                log,
+                documents,
+                fences,
+                participants,
+                destination,
+                feedCursor,
+                context.time()),
+            eraser,
+            gossip,
+            context.metrics());
+    if (!cells.isStandalone()) {
+      context.dispatcher().addListener(documents);
+      cells.registry().attachment().setHomeUpdate(gossip::learnFrom);
+      schedule(mover::start);
+    }
+  }
+
+  public CellMover mover() {
+    return mover;
+  }
+}

@@ -1,0 +1,122 @@
+package io.seatkeeper.server.api.shop.changes;
+
+import io.seatkeeper.core.chart.ObjectKind;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.DeletedEvents;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.network.Gzip;
+import java.io.ByteArrayOutputStream;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the change feed needs to know of an event that has moved to another cell, to report its
+ * earlier changes. It has no buyers' data.
+ *
+ * @param labels by object
+ * @param areas the objects that are areas
+ * @param repeats the versions at which an order changed but kept its state
+ */
+@io.avaje.jsonb.Json
+public record DepartedEvent(
+    String workspace,
+    String key,
+    List<String> labels,
+    Set<Integer> areas,
+    Map<String, Order> orders,
+    Set<Long> repeats) {
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "departed/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          Location.CELL,
+          OnGoLive.SKIP,
+          OnRestore.KEEP_LATEST,
+          Archiving.IMMEDIATELY,
+          QuotaClass.NORMAL);
+
+  private static final int PART_BYTES = 500_000;
+
+  /** The facts that changes report about an order. */
+  @io.avaje.jsonb.Json
+  public record Order(@Nullable String shopReference, List<Integer> events) {
+    static Order of(OrderView order) {
+      return new Order(ChangeMapper.shopReference(order), List.copyOf(order.events()));
+    }
+  }
+
+  static DepartedEvent of(Shard shard, DeletedEvents.Name event, EventAuditLog auditLog) {
+    Venue venue = shard.read(view -> Objects.requireNonNull(view.event(event.number())).venue());
+    List<OrderView> orders = shard.read(view -> view.orders(event.number()));
+    return new DepartedEvent(
+        event.workspace(),
+        event.key(),
+        IntStream.range(0, venue.objectCount())
+            .mapToObj(object -> venue.object(object).label())
+            .toList(),
+        IntStream.range(0, venue.objectCount())
+            .filter(object -> venue.object(object).kind() == ObjectKind.AREA)
+            .boxed()
+            .collect(Collectors.toSet()),
+        orders.stream().collect(Collectors.toMap(OrderView::reference, Order::of)),
+        orders.stream().allMatch(ChangeMapper::changesOnlyItsState)
+            ? Set.of()
+            : new OrderStateHistory(auditLog, event.number()).allRepeats());
+  }
+
+  /** A later departure overwrites them. Decompression ignores any parts that are left over. */
+  List<StoredDocument> toDocuments(int event) {
+    byte[] content = Gzip.compress(Json.type(DepartedEvent.class).toJsonBytes(this));
+    return IntStream.range(0, Math.ceilDiv(content.length, PART_BYTES))
+        .mapToObj(
+            part ->
+                MoveParticipant.newDocument(
+                    workspace,
+                    prefixOf(event) + "%04d".formatted(part),
+                    Arrays.copyOfRange(
+                        content,
+                        part * PART_BYTES,
+                        Math.min(content.length, (part + 1) * PART_BYTES))))
+        .toList();
+  }
+
+  static @Nullable DepartedEvent readFrom(Shard catalogue, int event) {
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
+      for (StoredDocument part :
+          catalogue.read(view -> view.documents(workspace.workspace(), prefixOf(event)))) {
+        content.writeBytes(part.bytes().toArray());
+      }
+    }
+    return content.size() == 0
+        ? null
+        : Json.lenientType(DepartedEvent.class).fromJson(Gzip.decompress(content.toByteArray()));
+  }
+
+  private static String prefixOf(int event) {
+    return KIND.prefix() + event + ".D";
+  }
+}

@@ -1,0 +1,86 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.cell.MovingGroup;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.ticketing.receipt.WordingHistory;
+import io.seatkeeper.server.ticketing.receipt.WordingHistory.WordingVersion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Keeps a group's receipts unchanged in another cell, which has its own prefixes and history of
+ * sellers.
+ */
+public final class MovedReceipts implements MoveParticipant {
+  /** The sellers on the receipts that a group has issued in other cells. */
+  public static final DocumentKind<WordingHistory> SELLERS =
+      new DocumentKind<>(
+          "sellers/",
+          WordingHistory.class,
+          WordingHistory.NONE,
+          new DocumentOwner.Group(document -> DocumentOwner.firstPartOf(document.name())),
+          Location.CELL,
+          OnGoLive.SKIP_SALES,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  private final DocumentStore<ReceiptNumbers.Series> prefixes;
+  private final DocumentStore<WordingHistory> wordings;
+  private final DocumentStore<WordingHistory> inherited;
+  private final ReceiptWordingArchive archive;
+  private final int cell;
+
+  MovedReceipts(DocumentStores stores, ReceiptWordingArchive archive, int cell) {
+    this.prefixes = stores.of(ReceiptNumbers.PREFIXES);
+    this.wordings = stores.of(ReceiptWordingArchive.KIND);
+    this.inherited = stores.of(SELLERS);
+    this.archive = archive;
+    this.cell = cell;
+  }
+
+  @Override
+  public List<StoredDocument> exportDocuments(MovingGroup group, String workspace) {
+    ReceiptSeller current = archive.sellerAt(workspace, Long.MAX_VALUE);
+    WordingHistory sellers = inherited.get(workspace, group.name()).record();
+    for (WordingVersion version :
+        wordings.get(workspace, ReceiptWordingArchive.SELLER).record().versions()) {
+      sellers = sellers.withVersion(version);
+    }
+    sellers =
+        sellers.withVersion(
+            new WordingVersion(group.shard().read(ShardView::wallMillis), null, current));
+    List<StoredDocument> documents =
+        new ArrayList<>(List.of(inherited.toDocument(workspace, group.name(), sellers)));
+    for (String name : prefixes.listNames(workspace, group.name() + ".")) {
+      ReceiptNumbers.Series prefix = prefixes.get(workspace, name).record();
+      if (prefix.cell() == null) {
+        documents.add(
+            prefixes.toDocument(workspace, name, new ReceiptNumbers.Series(prefix.series(), cell)));
+      }
+    }
+    return documents;
+  }
+
+  ReceiptSeller sellerAt(OrderView order, long issuedWallMillis) {
+    WordingVersion version =
+        inherited.get(order.workspace(), order.group()).record().versionAt(issuedWallMillis);
+    return version == null
+        ? archive.sellerAt(order.workspace(), issuedWallMillis)
+        : Objects.requireNonNull(version.seller());
+  }
+}
