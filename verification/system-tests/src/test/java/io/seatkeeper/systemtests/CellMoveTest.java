@@ -87,7 +87,7 @@ class CellMoveTest {
         Stream.of(
                 "/orders/" + kept.order() + "/buyer",
                 "/orders/" + kept.order() + "/tickets",
-                "/orders/" + cancelled.order() + "/receipts",
+                "/orders/" + cancelled.order() + "/receipt",
                 "/orders.csv",
                 "/show",
                 "/door",

@@ -61,7 +61,8 @@ final class OnSaleNightSimulation {
       int answersPerSecond,
       int nodes,
       long seed,
-      ClusterCapacityModel machines) {}
+      ClusterCapacityModel machines,
+      SimulatedTour tour) {}
 
   OnSaleNightSimulation(Options options, Consumer<String> progress) {
     this.options = options;
@@ -70,7 +71,8 @@ final class OnSaleNightSimulation {
     long doors = START_WALL_MILLIS + SimulatedNightEvent.OPENS_BEFORE_MILLIS;
     this.event = new SimulatedNightEvent(options.seats(), START_WALL_MILLIS, doors);
     this.members = new SimulatedQueueMembers(options.seed());
-    this.responseTimeModel = new ResponseTimeModel(options.answersPerSecond());
+    this.responseTimeModel =
+        new ResponseTimeModel((double) options.answersPerSecond() / options.tour().datesPerCell());
     this.visitors =
         new SimulatedAdmittedVisitors(event, members, responseTimeModel, random.nextLong());
     this.arrivalDistribution =
@@ -127,7 +129,10 @@ final class OnSaleNightSimulation {
         responseTimeModel.quantileMillis(990),
         visitors.paymentAttempts() - visitors.purchaseCount(),
         new TrafficReport(
-            model.seconds(), model.abandonedCount(), options.machines(), options.nodes()),
+            model.seconds().stream().map(options.tour()::scale).toList(),
+            model.abandonedCount() * options.tour().datesPerCell(),
+            options.machines(),
+            options.nodes()),
         faults);
   }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.night;
 
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import java.util.concurrent.Callable;
@@ -38,6 +39,21 @@ public final class OnSaleSimulationCommand implements Callable<Integer> {
       defaultValue = "20000",
       description = "Number of seats (default: ${DEFAULT-VALUE}).")
   private int seats;
+
+  @Option(
+      names = "--dates",
+      defaultValue = "1",
+      description =
+          "Dates of a tour, each with that many people and seats (default: ${DEFAULT-VALUE}).")
+  private int dates;
+
+  @Option(
+      names = "--cells",
+      defaultValue = "1",
+      description =
+          "Cells that share the dates, each with --answers and --nodes (default:"
+              + " ${DEFAULT-VALUE}).")
+  private int cells;
 
   @Option(
       names = "--answers",
@@ -102,11 +118,21 @@ public final class OnSaleSimulationCommand implements Callable<Integer> {
     NumberBounds.check("--handshakes", handshakes, 1, 100_000_000);
     NumberBounds.check("--gigabits", gigabits, 1, 10_000);
     NumberBounds.check("--payments", payments, 1, 1_000_000);
+    NumberBounds.check("--dates", dates, 1, 1000);
+    NumberBounds.check("--cells", cells, 1, Cell.MAX_CELLS);
+    SimulatedTour tour = new SimulatedTour(dates, cells);
+    if (dates > 1) {
+      System.out.println(
+          "The sales are those of one date, and the traffic that of a cell with "
+              + tour.datesPerCell()
+              + ".");
+    }
     ClusterCapacityModel capacityModel =
         new ClusterCapacityModel(looks, joins, handshakes, gigabits, payments);
     OnSaleNightSimulation simulation =
         new OnSaleNightSimulation(
-            new OnSaleNightSimulation.Options(people, seats, answers, nodes, seed, capacityModel),
+            new OnSaleNightSimulation.Options(
+                people, seats, answers, nodes, seed, capacityModel, tour),
             System.out::println);
     OnSaleSimulationReport report = simulation.run();
     System.out.println(report.text());

@@ -17,7 +17,7 @@ final class ResponseTimeModel {
   private int asked;
   private int slow;
 
-  ResponseTimeModel(int answersPerSecond) {
+  ResponseTimeModel(double answersPerSecond) {
     this.millisEach = 1000.0 / answersPerSecond;
   }
 

@@ -19,7 +19,13 @@ class OnSaleNightSimulationTest {
     OnSaleSimulationReport report =
         new OnSaleNightSimulation(
                 new OnSaleNightSimulation.Options(
-                    50_000, 2000, 1000, 3, seed, ClusterCapacityModel.USUAL),
+                    50_000,
+                    2000,
+                    1000,
+                    3,
+                    seed,
+                    ClusterCapacityModel.USUAL,
+                    new SimulatedTour(1, 1)),
                 _ -> {})
             .run();
 
@@ -51,5 +57,11 @@ class OnSaleNightSimulationTest {
 
     assertThat(report.json().getString("breaksFirst")).isEqualTo("the nodes' network");
     assertThat(report.json().getString("breaksFirstBehindCdn")).isEqualTo("the payment provider");
+  }
+
+  @Test
+  void shouldLoadACellWithItsDatesAndTheProviderWithAll() {
+    assertThat(new SimulatedTour(52, 9).scale(new QueueTrafficModel.Second(1, 2, 3, 1)))
+        .isEqualTo(new QueueTrafficModel.Second(6, 12, 18, 52));
   }
 }
