@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestVenue;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -99,6 +100,9 @@ class RestoredCellTest {
     cells.us.close();
     cells.us = cells.restore(backup, "us2", "america", "us");
 
+    Until.holds(
+        "it stops selling before it is attached",
+        () -> cells.us.router().shardWithEvent("west") == null);
     TwoCells.attach(cells.us);
     cells.awaitConnected();
 

@@ -37,6 +37,7 @@ public final class CellChannels {
   static final ScopedValue<Boolean> ATTACHING = ScopedValue.newInstance();
 
   private final UUID cluster;
+  private final Set<String> readOnly = ConcurrentHashMap.newKeySet();
   private final List<String> seeds;
   private final ShardRouter router;
   private final PeerChannels peers;
@@ -68,6 +69,11 @@ public final class CellChannels {
 
   public void register(String name, PeerService.BlockingHandler handler) {
     handlers.put(name, handler);
+  }
+
+  /** Lets a restored cell make a call before it is attached. The call must change nothing. */
+  public void allowWhileDetached(String name) {
+    readOnly.add(name);
   }
 
   /** Passes HTTP connections to the peer port on to a loopback port. */
@@ -122,7 +128,9 @@ public final class CellChannels {
             .bytes(payload)
             .toBytes();
     for (String address :
-        isAttached() || ATTACHING.isBound() ? candidates(cell) : List.<String>of()) {
+        isAttached() || ATTACHING.isBound() || readOnly.contains(name)
+            ? candidates(cell)
+            : List.<String>of()) {
       byte[] response = tryCall(address, PeerMethod.CELL_CALL, request);
       if (response != null) {
         leaders.put(cell.cluster(), address);
@@ -184,8 +192,11 @@ public final class CellChannels {
     PeerReader request = new PeerReader(message);
     UUID target = UUID.fromString(request.text());
     UUID caller = UUID.fromString(request.text());
-    PeerService.BlockingHandler handler = handlers.get(request.text());
-    if (!target.equals(cluster) || !isAttached() || router.cells().find(caller).isEmpty()) {
+    String name = request.text();
+    PeerService.BlockingHandler handler = handlers.get(name);
+    if (!target.equals(cluster)
+        || !isAttached()
+        || (router.cells().find(caller).isEmpty() && !readOnly.contains(name))) {
       throw new PeerRefusedException("The caller or its target is not a cell of this cluster.");
     }
     if (handler == null || !router.catalogue().isLedHere()) {

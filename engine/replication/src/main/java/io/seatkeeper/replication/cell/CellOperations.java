@@ -10,12 +10,14 @@ import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.state.ClusterDocuments;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Takes the operator's commands that move events out of this cell. */
 public final class CellOperations {
   private static final String RETIRING = "log/retiring";
-  private static final String IS_RETIRING = "is-retiring";
+  private static final String IS_RETIRED = "is-retired";
+  private static final String IS_MOVING_TO = "is-moving-to";
 
   private final ShardRouter router;
   private final CellChannels channels;
@@ -30,7 +32,8 @@ public final class CellOperations {
      */
     String move(String group, String cell) throws InterruptedException;
 
-    String describeRetirement();
+    /** What keeps this cell from being removed, in sentences for the operator. */
+    List<String> retirementBlockers();
   }
 
   CellOperations(ShardRouter router, CellChannels channels, PeerService service) {
@@ -46,7 +49,15 @@ public final class CellOperations {
     service.registerBlocking(
         PeerMethod.RETIRE_CELL,
         message -> new PeerWriter().text(retire(new PeerReader(message).bool())).toBytes());
-    channels.register(IS_RETIRING, _ -> new PeerWriter().bool(isRetiring()).toBytes());
+    channels.register(
+        IS_RETIRED,
+        _ ->
+            new PeerWriter()
+                .bool(isRetiring() && requireMoves().retirementBlockers().isEmpty())
+                .toBytes());
+    channels.register(
+        IS_MOVING_TO,
+        message -> new PeerWriter().bool(isMovingTo(new PeerReader(message).text())).toBytes());
   }
 
   public void setMoves(Moves ofData) {
@@ -71,8 +82,27 @@ public final class CellOperations {
     return documents.read(RETIRING).containsValue("true");
   }
 
-  boolean isRetiring(Cell other) throws InterruptedException {
-    byte[] response = channels.call(other, IS_RETIRING, new byte[0]);
+  boolean isRetired(Cell other) throws InterruptedException {
+    return ask(other, IS_RETIRED, "");
+  }
+
+  /** Whether a group is on its way to a cell, and so may be on sale there. */
+  boolean isDestination(Cell cell) throws InterruptedException {
+    for (Cell other : router.cells().without(cell).others()) {
+      if (other.active() && ask(other, IS_MOVING_TO, cell.placementName())) {
+        return true;
+      }
+    }
+    return isMovingTo(cell.placementName());
+  }
+
+  private boolean isMovingTo(String shard) {
+    return router.catalogue().read(view -> view.indexes().movingPlacements()).stream()
+        .anyMatch(placed -> shard.equals(placed.movingTo()));
+  }
+
+  private boolean ask(Cell cell, String call, String subject) throws InterruptedException {
+    byte[] response = channels.call(cell, call, new PeerWriter().text(subject).toBytes());
     return response != null && new PeerReader(response).bool();
   }
 
@@ -88,6 +118,13 @@ public final class CellOperations {
               + ".");
     }
     documents.store(RETIRING, Boolean.toString(retiring));
-    return retiring ? requireMoves().describeRetirement() : "The cell takes events again.";
+    if (!retiring) {
+      return "The cell takes events again.";
+    }
+    List<String> blockers = requireMoves().retirementBlockers();
+    return blockers.isEmpty()
+        ? "The cell has no events. Once all readers of the change feed have caught up, remove it"
+              + " with 'admin cells --remove', and stop its nodes."
+        : String.join("\n", blockers) + "\nRepeat this command to see the progress.";
   }
 }

@@ -311,7 +311,7 @@ public final class CellRegistry implements AutoCloseable {
     if (cell.number() == Cell.PRIMARY) {
       throw new PeerRefusedException("The primary cell cannot be removed.");
     }
-    if (hasGroups(cell.number()) && !force) {
+    if (!force && (hasGroups(cell.number()) || operations.isDestination(cell))) {
       throw new PeerRefusedException(
           "The cell "
               + name
@@ -320,8 +320,9 @@ public final class CellRegistry implements AutoCloseable {
     }
     if (channels.isAttached()
         && channels.isLed(cell)
-        && (hasGroups(cell.number()) || !operations.isRetiring(cell))) {
-      throw new PeerRefusedException("The cell " + name + " is running. Stop its nodes first.");
+        && (hasGroups(cell.number()) || !operations.isRetired(cell))) {
+      throw new PeerRefusedException(
+          "The cell " + name + " is running. Stop its nodes first, or finish retiring it.");
     }
     if (cell.active()) {
       new ClusterDocuments(catalogue.shard()).store(REMOVED + cell.number(), name);

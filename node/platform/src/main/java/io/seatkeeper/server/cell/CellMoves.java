@@ -91,10 +91,12 @@ public final class CellMoves implements ChangeListener {
 
   /** The age of the oldest unfinished hand-over; 0 for none. */
   public long pausedSeconds() {
-    return handOverSinceNanos.values().stream()
-        .mapToLong(since -> Duration.ofNanos(time.nanos() - since).toSeconds())
-        .max()
-        .orElse(0);
+    return handOverSinceNanos.keySet().stream().mapToLong(this::pausedSeconds).max().orElse(0);
+  }
+
+  public long pausedSeconds(String group) {
+    long now = time.nanos();
+    return Duration.ofNanos(now - handOverSinceNanos.getOrDefault(group, now)).toSeconds();
   }
 
   /** Whether a request that has failed should be routed again. */

@@ -21,6 +21,11 @@ public interface MoveParticipant {
     return List.of();
   }
 
+  /** What would be lost if this cell were removed now, although its groups have left. */
+  default List<String> unfinishedWork() {
+    return List.of();
+  }
+
   /** A document that has not been stored yet. */
   static StoredDocument newDocument(String workspace, String name, byte[] content) {
     return new StoredDocument(workspace, name, 0, 0, Bytes.copyOf(content));

@@ -20,6 +20,7 @@ import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.ticketing.page.PageHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -218,7 +219,12 @@ record CellRouter(
             _ ->
                 exchange.offloadUnlimited(
                     () -> {
-                      requireSettled(parts, beganNanos);
+                      // A buyer's write fails in a cell whose group is moving, and must not wait
+                      // for other groups.
+                      if (route.access() == RouteAccess.SECRET
+                          || route.method().equals(HttpMethod.GET)) {
+                        requireSettled(parts, beganNanos);
+                      }
                       return merge(exchange, merged, parts);
                     },
                     exchange::respond));

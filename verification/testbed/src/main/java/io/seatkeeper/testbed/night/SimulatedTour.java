@@ -5,7 +5,6 @@ package io.seatkeeper.testbed.night;
  * simulated, and stands for all.
  */
 record SimulatedTour(int dates, int cells) {
-  static final SimulatedTour ONE_DATE = new SimulatedTour(1, 1);
 
   int datesPerCell() {
     return Math.ceilDiv(dates, cells);

@@ -158,6 +158,7 @@ public final class PersonalDataStore {
 
   /** Erases all records about the person with an email address, and returns their number. */
   public int eraseByAddress(String workspace, String mail) throws InterruptedException {
+    fences.requireNoneIncoming();
     List<PersonalDataRecord> records = index.recordsWithAddress(workspace, mail);
     apply(
         records.stream()

@@ -213,6 +213,7 @@ public final class DeletionEndpoints {
             if (!EventDirectory.matchesName(exchange.param("event"), back.key(), back.number())) {
               throw Problems.eventUnknown(exchange.param("event")).toException();
             }
+            documents.restore(back);
             return CommandDispatcher.withCausalToken(
                 ApiResponse.empty(204), back.shard().status().token());
           }

@@ -30,11 +30,11 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,27 +115,25 @@ public final class CellBalancer implements CellOperations.Moves {
   }
 
   @Override
-  public String describeRetirement() {
+  public List<String> retirementBlockers() {
     List<String> left = groupsIn(OptionalInt.empty());
     if (left.isEmpty()) {
-      return "The cell has no events. Remove it with 'admin cells --remove', then stop its nodes.";
+      return mover.unfinishedWork();
     }
-    StringBuilder text = new StringBuilder("Groups left in the cell: " + left.size() + ". ");
-    text.append(
-        neighbours().isEmpty()
-            ? "No other cell has the same regions, so move them with 'admin move --to-cell'."
-            : "They move one by one, except during a rush. Repeat this command to see the"
-                + " progress.");
-    left.forEach(
-        group ->
-            Optional.ofNullable(failures.get(group))
-                .ifPresent(
-                    failure ->
-                        text.append("\n")
-                            .append(group)
-                            .append(": ")
-                            .append(failure.problem.detail())));
-    return text.toString();
+    String summary =
+        "Groups left in the cell: "
+            + left.size()
+            + (neighbours().isEmpty()
+                ? ". No other cell has the same regions, so move them with 'admin move --to-cell'."
+                : ". They move one by one to a cell with all its voters, except during a rush.");
+    return Stream.concat(
+            Stream.of(summary),
+            left.stream()
+                .flatMap(
+                    group ->
+                        Stream.ofNullable(failures.get(group))
+                            .map(failure -> group + ": " + failure.problem.detail())))
+        .toList();
   }
 
   /**

@@ -19,6 +19,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences.Fence;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,16 +28,21 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves groups to other cells, one at a time, on the catalogue's leader. Every second it also ends
  * the moves that a failure has interrupted.
  */
 public final class CellMover {
+  private static final Logger LOG = LoggerFactory.getLogger(CellMover.class);
   private static final long EVERY_MILLIS = 1000;
 
   private final Cells cells;
+  private final Map<String, String> errors = new HashMap<>();
   private final MoveLog log;
   private final MoveSource source;
   private final GroupEraser eraser;
@@ -71,7 +77,7 @@ public final class CellMover {
     metrics.gauge(
         "cell.move.paused.seconds",
         "Age of the oldest unfinished hand-over of a group to another cell",
-        cells.moves()::pausedSeconds);
+        () -> cells.moves().pausedSeconds());
   }
 
   ScheduledTask start(Scheduler scheduler) {
@@ -121,6 +127,7 @@ public final class CellMover {
     driving.lockInterruptibly();
     try {
       log.requireVersion(VersionedFeature.CELL_MOVES.sinceVersion());
+      log.requireSpace();
       gossip.requirePrimary();
       settle(group);
       if (Cell.ofPlacement(log.placement(group)).isPresent()
@@ -134,13 +141,38 @@ public final class CellMover {
       } catch (ProblemException | ShardException e) {
         failure = e;
       }
-      PeriodicTask.runLoggingFailure("cell-moves", () -> settle(group));
+      trySettle(group);
       if (failure != null && Cell.ofPlacement(log.placement(group)).isEmpty()) {
         throw failure;
       }
       gossip.spread();
     } finally {
       driving.unlock();
+    }
+  }
+
+  List<String> unfinishedWork() {
+    return Stream.concat(
+            cells.moves().all().stream()
+                .filter(move -> !move.phase().isSettled())
+                .map(move -> "Group " + move.group() + " is still being erased."),
+            source.participants().stream().flatMap(each -> each.unfinishedWork().stream()))
+        .toList();
+  }
+
+  private void trySettle(String group) throws InterruptedException {
+    try {
+      settle(group);
+      errors.remove(group);
+    } catch (RuntimeException e) {
+      String error = Problems.of(e).detail();
+      if (!error.equals(errors.put(group, error))) {
+        LOG.warn(
+            "The move of group {} is stuck in the phase {}; will retry: {}",
+            group,
+            cells.moves().phaseOf(group),
+            error);
+      }
     }
   }
 
@@ -161,7 +193,7 @@ public final class CellMover {
           .read(view -> view.indexes().movingPlacements())
           .forEach(placed -> groups.add(placed.group()));
       for (String group : groups) {
-        PeriodicTask.runLoggingFailure("cell-moves", () -> settle(group));
+        trySettle(group);
       }
       gossip.spread();
       liftStrayFences();

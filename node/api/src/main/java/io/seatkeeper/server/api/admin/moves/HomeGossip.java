@@ -2,10 +2,15 @@ package io.seatkeeper.server.api.admin.moves;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.quarantine.RestoreRecord;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellCall.Empty;
 import io.seatkeeper.server.cell.CellMove;
@@ -20,6 +25,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,11 +33,14 @@ import org.slf4j.LoggerFactory;
  * Tells every cell where moved groups are; the highest epoch wins. A restored cell has a new id, so
  * it is told everything again, and gives up the groups that left after its restore point.
  */
-final class HomeGossip {
+final class HomeGossip implements CommandDispatcher.BeforeCommand {
+  static final String ASK = "ask-homes";
+
   private static final Logger LOG = LoggerFactory.getLogger(HomeGossip.class);
   private static final int BATCH = 500;
 
   private final Cells cells;
+  private final Set<UUID> asked = ConcurrentHashMap.newKeySet();
   private final MoveLog log;
   private final CellCall<Homes, Homes> tell;
   private final CellCall<Empty, Homes> ask;
@@ -46,10 +55,18 @@ final class HomeGossip {
   HomeGossip(Cells cells, MoveLog log) {
     this.cells = cells;
     this.log = log;
-    this.tell = cells.define("tell-homes", Homes.class, Homes.class, this::learn);
+    this.tell =
+        cells.define(
+            "tell-homes",
+            Homes.class,
+            Homes.class,
+            homes -> {
+              log.requireVersion(VersionedFeature.CELL_MOVES.sinceVersion());
+              return learn(homes);
+            });
     this.ask =
         cells.define(
-            "ask-homes",
+            ASK,
             Empty.class,
             Homes.class,
             _ -> {
@@ -73,6 +90,10 @@ final class HomeGossip {
   }
 
   void spread() throws InterruptedException {
+    if (!cells.registry().channels().isAttached()) {
+      askOthers();
+      return;
+    }
     List<Home> homes =
         cells.moves().all().stream()
             .flatMap(move -> Stream.ofNullable(log.placement(move.group())))
@@ -88,16 +109,40 @@ final class HomeGossip {
     }
   }
 
-  void learnFrom(Cell other) throws InterruptedException {
-    // A cell that does not know this call has had no moves.
-    for (Homes homes : ask.onReachable(List.of(other), new Empty()).values()) {
-      var _ = learn(homes);
+  /** A restored cell asks before its promotion, so that it never sells a group that has left. */
+  @Override
+  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
+    if (command instanceof StorePaper store
+        && RestoreRecord.KIND.matches(store.name())
+        && !cells.directory().isEmpty()) {
+      askOthers();
     }
+    return null;
+  }
+
+  /** Asks each cell until it has responded once. */
+  void askOthers() throws InterruptedException {
+    for (Map.Entry<Cell, Homes> response :
+        ask.onReachable(
+                cells.directory().others().stream()
+                    .filter(cell -> !asked.contains(cell.cluster()))
+                    .toList(),
+                new Empty())
+            .entrySet()) {
+      if (VersionedFeature.CELL_MOVES.isEnabledAt(log.version())) {
+        var _ = learn(response.getValue());
+      }
+      asked.add(response.getKey().cluster());
+    }
+  }
+
+  void learnFrom(Cell other) throws InterruptedException {
+    asked.remove(other.cluster());
+    askOthers();
   }
 
   /** Returns those that need not be told again. */
   private Homes learn(Homes homes) throws InterruptedException {
-    log.requireVersion(VersionedFeature.CELL_MOVES.sinceVersion());
     List<Home> learnt = new ArrayList<>();
     for (Home home : homes.all) {
       ShardPlacementView placed = log.placement(home.group);

@@ -5,7 +5,6 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.GroupState;
-import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
@@ -48,8 +47,6 @@ import java.util.Optional;
  * they arrive.
  */
 final class MoveDestination {
-  /** Leaves room for the cell's own events. */
-  private static final int MAX_FILL_PERCENT = 90;
 
   final CellCall<Offer, Empty> offer;
   final CellCall<Batch, Empty> batch;
@@ -136,7 +133,7 @@ final class MoveDestination {
     if (request.number() != move.batch() + 1) {
       throw MoveLog.superseded();
     }
-    requireSpace();
+    log.requireSpace();
     Shard shard = log.shardOf(move);
     for (Chart chart : request.charts()) {
       provision(shard, chart);
@@ -176,14 +173,6 @@ final class MoveDestination {
       throw MoveLog.superseded();
     }
     return new Empty();
-  }
-
-  private void requireSpace() {
-    ShardView.Usage usage = log.catalogue().read(view -> view.indexes().usage());
-    if (100 * usage.documentBytes() > MAX_FILL_PERCENT * Limits.ALL_DOCUMENT_BYTES
-        || 100 * usage.documents() > MAX_FILL_PERCENT * Limits.DOCUMENTS) {
-      throw Problem.of(Rejection.TOO_MUCH_STATE, "documents").toException();
-    }
   }
 
   private void provision(Shard shard, Chart wanted) throws InterruptedException {

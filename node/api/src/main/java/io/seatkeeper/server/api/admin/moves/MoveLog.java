@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.moves;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardPlacementView;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommandSender {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
   private static final int IN_FLIGHT = 200;
+
+  /** Both cells store documents for a move, and need room left for their other events. */
+  private static final int MAX_FILL_PERCENT = 90;
 
   Shard catalogue() {
     return shards.catalogue();
@@ -131,6 +135,14 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
       return reply;
     } catch (ExecutionException e) {
       throw Problems.of(e).toException();
+    }
+  }
+
+  void requireSpace() {
+    ShardView.Usage usage = catalogue().read(view -> view.indexes().usage());
+    if (100 * usage.documentBytes() > MAX_FILL_PERCENT * Limits.ALL_DOCUMENT_BYTES
+        || 100 * usage.documents() > MAX_FILL_PERCENT * Limits.DOCUMENTS) {
+      throw Problem.of(Rejection.TOO_MUCH_STATE, "documents").toException();
     }
   }
 }

@@ -20,6 +20,8 @@ import io.seatkeeper.server.cell.CellMove.Phase;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.cell.MoveParticipant;
 import io.seatkeeper.server.cell.MovingGroup;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences.Fence;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences.State;
@@ -48,6 +50,8 @@ record MoveSource(
 
   /** Rounds of copying before the freeze, unless one leaves little to do. */
   private static final int MAX_ROUNDS = 5;
+
+  private static final long MAX_PAUSE_SECONDS = 30;
 
   /**
    * Runs a move until the group is active at the destination. After a failure, its record says what
@@ -89,7 +93,10 @@ record MoveSource(
             documents,
             fences,
             participants,
-            batch -> destination.batch.on(to, batch));
+            batch -> {
+              requireShortPause(group);
+              return destination.batch.on(to, batch);
+            });
     for (int round = 0; round < MAX_ROUNDS; round++) {
       if (copy.sendChanges(readGroup(shard, group), null) == 1) {
         break;
@@ -116,6 +123,14 @@ record MoveSource(
         Duration.ofNanos(time.nanos() - frozenNanos).toMillis());
   }
 
+  private void requireShortPause(String group) {
+    if (cells.moves().pausedSeconds(group) >= MAX_PAUSE_SECONDS) {
+      throw Problem.of(
+              ProblemCode.UNAVAILABLE, "The transfer was too slow, so sales were resumed here.")
+          .toException();
+    }
+  }
+
   private MovingGroup readGroup(Shard shard, String group) {
     log.catchUp();
     for (WorkspaceView workspace : log.catalogue().read(ShardView::workspaces)) {
@@ -139,6 +154,7 @@ record MoveSource(
     List<Bytes> chunks = export.chunks();
     CellMove committing = frozen.in(Phase.COMMITTING);
     for (int number = 0; number < chunks.size(); number++) {
+      requireShortPause(frozen.group());
       if (number == chunks.size() - 1) {
         log.advance(frozen, committing);
       }

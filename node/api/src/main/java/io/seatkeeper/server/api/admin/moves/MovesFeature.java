@@ -43,6 +43,8 @@ public final class MovesFeature extends ApiFeature {
             context.metrics());
     if (!cells.isStandalone()) {
       context.dispatcher().addListener(documents);
+      context.dispatcher().addListener(gossip);
+      cells.registry().channels().allowWhileDetached(HomeGossip.ASK);
       cells.registry().attachment().setHomeUpdate(gossip::learnFrom);
       schedule(mover::start);
     }

@@ -35,28 +35,36 @@ record LaterMoves(OfflineCluster cluster, ShardView later) {
       if (end.equals(restored) || placed == null) {
         continue;
       }
-      if (Cell.ofPlacement(placed).isPresent()) {
-        evict(end, placed);
+      if (end.phase() == CellMove.Phase.COMMITTING) {
+        cluster.notices.add(
+            "The events of "
+                + end.group()
+                + " were moving to another cell, and may be on sale there. Promote this cell only"
+                + " while it can reach that one.");
+      }
+      if (end.phase() == CellMove.Phase.DEPARTED) {
+        evict(end, Cell.placementName(end.peer()), end.epoch());
+      } else if (Cell.ofPlacement(placed).isPresent()) {
+        evict(end, placed.shard(), placed.epoch());
       } else if (end.origin().revision() != (restored == null ? 0 : restored.origin().revision())) {
         throw new ArrivedLaterException(end.group(), document.storedWallMillis());
       }
     }
   }
 
-  private void evict(CellMove end, ShardPlacementView placed) throws IOException {
+  private void evict(CellMove end, String home, long epoch) throws IOException {
     String group = end.group();
     for (String log : cluster.contents.logs().keySet()) {
       if (MovingGroup.eventsIn(cluster.shard(log), group).findAny().isPresent()) {
-        cluster.apply(log, new Command.FreezeGroup(group, placed.epoch(), placed.shard()));
-        cluster.apply(log, new Command.ForgetGroup(group, placed.epoch()));
+        cluster.apply(log, new Command.FreezeGroup(group, epoch, home));
+        cluster.apply(log, new Command.ForgetGroup(group, epoch));
         cluster.notices.add(
             "The events of "
                 + group
                 + " have since moved to another cell, where they stay as they are.");
       }
     }
-    cluster.apply(
-        DataDirectory.MAIN, new Command.UpdatePlacement(group, placed.shard(), placed.epoch()));
+    cluster.apply(DataDirectory.MAIN, new Command.UpdatePlacement(group, home, epoch));
     cluster.apply(
         DataDirectory.MAIN, end.in(CellMove.Phase.ERASING).storeCommand(cluster.catalogue()));
   }

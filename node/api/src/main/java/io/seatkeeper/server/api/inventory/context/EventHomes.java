@@ -79,9 +79,13 @@ public final class EventHomes {
 
   /** Rejects a request for an event that is being handed over to another cell. Does not block. */
   public void requireNotPaused(String event) {
-    if (cells.moves().phaseOf(groupOf(event)).isPaused()) {
+    if (isPaused(event)) {
       throw CellMoves.moving(groupOf(event));
     }
+  }
+
+  public boolean isPaused(String event) {
+    return cells.moves().phaseOf(groupOf(event)).isPaused();
   }
 
   /**

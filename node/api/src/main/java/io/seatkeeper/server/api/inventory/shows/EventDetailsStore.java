@@ -1,9 +1,10 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.placement.CellDirectory;
+import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
@@ -73,8 +74,11 @@ public final class EventDetailsStore {
    * cells.
    */
   public long editionOf(Versioned<Show> show) {
-    return VersionedFeature.CELL_MOVES.isEnabledAt(catalogue.read(ShardView::behaviourVersion))
-        ? show.storedWallMillis()
-        : show.revision();
+    boolean mayMove =
+        catalogue.read(
+            view ->
+                VersionedFeature.CELL_MOVES.isEnabledAt(view.behaviourVersion())
+                    && !ClusterDocuments.oldestFirst(view, CellDirectory.DOCUMENT).isEmpty());
+    return mayMove ? show.storedWallMillis() : show.revision();
   }
 }

@@ -18,6 +18,7 @@ import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataIndex;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
@@ -45,6 +46,7 @@ public final class BuyerRetentionTask {
   private static final long TOLERANCE_MILLIS = Duration.ofMinutes(1).toMillis();
 
   private final TimeSource time;
+  private final CellMoves moves;
   private final ShardRouter shards;
   private final OrderService orders;
   private final PersonalDataStore personalData;
@@ -53,6 +55,7 @@ public final class BuyerRetentionTask {
   private final CheckoutGuard checkoutGuard;
   private final Map<String, Checkpoint> checkpoints = new HashMap<>();
   private @Nullable Cursor documentCursor;
+  private long phaseChanges;
 
   /** The last round in a workspace: later ones check only what has changed since. */
   private record Checkpoint(long revision, KeepingRule rule) {}
@@ -63,7 +66,9 @@ public final class BuyerRetentionTask {
       PersonalDataStore personalData,
       BuyerRetentionPolicy retention,
       CheckoutGuard checkoutGuard,
-      TimeSource time) {
+      TimeSource time,
+      CellMoves moves) {
+    this.moves = moves;
     this.shards = shards;
     this.orders = orders;
     this.personalData = personalData;
@@ -85,8 +90,11 @@ public final class BuyerRetentionTask {
     Changes<DocumentKey> changes =
         shards.catalogue().read(view -> view.indexes().changedDocuments(documentCursor));
     List<DocumentKey> changed = changes.keys();
-    if (changed == null) {
+    // Groups are skipped while they move between cells.
+    long seen = moves.phaseChanges();
+    if (changed == null || seen != phaseChanges) {
       checkpoints.clear();
+      phaseChanges = seen;
     }
     for (WorkspaceView workspace : shards.catalogue().read(ShardView::workspaces)) {
       updateWorkspace(workspace.workspace(), Objects.requireNonNullElse(changed, List.of()));
@@ -99,7 +107,7 @@ public final class BuyerRetentionTask {
     Checkpoint now = new Checkpoint(personalData.latestRevision(), retention.rule(workspace));
     for (StoredBuyer kept : personalData.index().unpaidBuyers(workspace)) {
       LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
-      if (found != null && found.isBought()) {
+      if (found != null && found.isBought() && !personalData.fences().isFenced(kept.group())) {
         retainBuyerUntil(workspace, kept, retention.endWallMillis(found, true));
       }
     }
@@ -113,7 +121,9 @@ public final class BuyerRetentionTask {
     }
     for (String event : events) {
       Instant end = retention.retentionEnd(workspace, event);
-      if (end != null && end.isAfter(time.instant())) {
+      if (end != null
+          && end.isAfter(time.instant())
+          && !personalData.fences().isFenced(EventDirectory.groupOf(event))) {
         updateEventRetention(workspace, event, end.toEpochMilli());
       }
     }

@@ -49,7 +49,13 @@ public final class BuyersFeature extends ApiFeature {
     addRoutes(new PersonalDataExportEndpoint(personalData, orders, receipts, checkIns).route());
     schedule(
         new BuyerRetentionTask(
-                context.shards(), orders, personalData, retention, checkoutGuard, context.time())
+                context.shards(),
+                orders,
+                personalData,
+                retention,
+                checkoutGuard,
+                context.time(),
+                context.cells().moves())
             ::start);
   }
 }

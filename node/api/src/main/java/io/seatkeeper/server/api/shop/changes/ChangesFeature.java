@@ -47,6 +47,7 @@ public final class ChangesFeature extends ApiFeature {
     onClose(dispatcher::close);
     schedule(dispatcher::start);
     addMoveParticipant(feed);
+    addMoveParticipant(dispatcher);
   }
 
   public void copyWebhooksToLive(String test, String live) throws InterruptedException {

@@ -172,7 +172,7 @@ final class WebhookDeliveryLoop {
     return page;
   }
 
-  private static ChangeFilter filterOf(Versioned<Hook> hook) {
+  static ChangeFilter filterOf(Versioned<Hook> hook) {
     return new ChangeFilter(
         hook.workspace(),
         Set.copyOf(hook.record().events()),

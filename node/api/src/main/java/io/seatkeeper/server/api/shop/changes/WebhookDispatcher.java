@@ -6,7 +6,9 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
+import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.shop.changes.WebhookStore.Hook;
+import io.seatkeeper.server.cell.MoveParticipant;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
  * Runs the delivery loops of all webhooks on the catalogue's leader. A slow webhook does not block
  * the others.
  */
-final class WebhookDispatcher implements AutoCloseable {
+final class WebhookDispatcher implements AutoCloseable, MoveParticipant {
   private static final long INTERVAL_MILLIS = 250;
   private static final String NAME = "webhooks";
 
@@ -123,5 +125,26 @@ final class WebhookDispatcher implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
+  }
+
+  @Override
+  public List<String> unfinishedWork() {
+    return store.hooks.list().stream()
+        .filter(this::hasBacklog)
+        .map(hook -> "The webhook " + hook.name() + " has undelivered changes.")
+        .toList();
+  }
+
+  private boolean hasBacklog(Versioned<Hook> hook) {
+    WebhookProgress progress = store.progress.get(hook.workspace(), hook.name()).record();
+    if (progress.cursor().isEmpty()) {
+      return false;
+    }
+    ChangePage next =
+        feed.read(WebhookDeliveryLoop.filterOf(hook), ChangeFeedCursor.parse(progress.cursor()), 1);
+    return next.more()
+        || !next.items().isEmpty()
+        || !progress.pendingDeliveries().isEmpty()
+        || !progress.deferred().isEmpty();
   }
 }

@@ -151,6 +151,7 @@ public final class MarketingConsents {
 
   /** Erases all consents of an address, and returns their number. */
   int withdraw(String workspace, String mail) throws InterruptedException {
+    personalData.fences().requireNoneIncoming();
     List<PersonalDataChange> removals =
         personalData.index().recordsWithAddress(workspace, mail).stream()
             .filter(KIND::matches)
@@ -200,6 +201,9 @@ public final class MarketingConsents {
   private List<PersonalDataChange> confirmationChanges(PersonalDataRecord pending) {
     String workspace = pending.workspace();
     Consent consent = KIND.parse(pending);
+    if (personalData.fences().isFenced(EventDirectory.groupOf(consent.event))) {
+      return List.of();
+    }
     LoadedOrder found = orders.findOrNull(workspace, consent.event, consent.order);
     StoredBuyer kept = buyerOf(workspace, consent);
     if (found == null || kept == null || !found.isBought()) {

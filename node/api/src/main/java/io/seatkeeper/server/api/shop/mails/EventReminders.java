@@ -112,7 +112,9 @@ public final class EventReminders {
     for (DocumentStore.Versioned<Show> show : schedule.eventsNotEnded(now)) {
       String text = show.record().startsAt();
       Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
-      if (starts != null && starts.isAfter(now)) {
+      if (starts != null
+          && starts.isAfter(now)
+          && !personalData.fences().isFenced(EventDirectory.groupOf(show.name()))) {
         remindIfDue(
             WorkspaceScope.of(show.workspace()),
             show.name(),

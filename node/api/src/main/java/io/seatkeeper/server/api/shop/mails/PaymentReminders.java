@@ -58,7 +58,10 @@ final class PaymentReminders {
     long now = time.millis();
     for (WorkspaceView each : catalogue.read(ShardView::workspaces)) {
       for (OrderKey order : unpaidSearch.dueBetween(each.workspace(), now, now + DAY_MILLIS)) {
-        StoredBuyer kept = personalData.buyer(each.workspace(), order.group(), order.reference());
+        StoredBuyer kept =
+            personalData.fences().isFenced(order.group())
+                ? null
+                : personalData.buyer(each.workspace(), order.group(), order.reference());
         EventMetadata event =
             kept == null
                 ? null

@@ -116,6 +116,7 @@ final class MessageDeliveryTask {
       for (Message message : stored.record().messages()) {
         EventMetadata event =
             message.result() == null
+                    && !personalData.fences().isFenced(EventDirectory.groupOf(stored.name()))
                 ? events.findOrNull(WorkspaceScope.of(stored.workspace()), stored.name())
                 : null;
         recipients += event == null ? 0 : deliver(event, message);

@@ -34,6 +34,10 @@ record PaymentOrderAdapter(OrderService orders, Restores restores, EventHomes ho
 
   @Override
   public boolean isOnHold(OrderName name) {
+    // The order may already have changed at the destination.
+    if (homes.isPaused(name.event())) {
+      return true;
+    }
     OrderContext ordered = restores.latest() == null ? null : find(name);
     return ordered != null
         && (restores.isQuarantined() || restores.laterSales().isOnHold(ordered.order()));

@@ -173,7 +173,9 @@ final class ResaleTask {
     Map<Integer, Instant> ends = new HashMap<>();
     for (ResaleState seen : events) {
       Instant end = retention.retentionEnd(seen.workspace, seen.key);
-      if (end != null && end.isAfter(time.instant())) {
+      if (end != null
+          && end.isAfter(time.instant())
+          && !personalData.fences().isFenced(EventDirectory.groupOf(seen.key))) {
         if (!end.equals(retainedUntil.get(seen.number))) {
           EventMetadata event = eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key);
           applyInBatches(
