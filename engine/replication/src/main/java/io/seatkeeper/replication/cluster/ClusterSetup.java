@@ -133,7 +133,12 @@ public final class ClusterSetup implements AutoCloseable {
             .text(cluster.region())
             .text(cluster.address());
     Cell cell = Cell.parse(callCell("", PeerMethod.ADD_CELL, request).text());
-    boolean founds = !cell.active() && cell.addresses().equals(List.of(cluster.address()));
+    if (cell.active()) {
+      // It may be being restored, and then has another cluster id than the registered one.
+      throw new PeerRefusedException(
+          "No node of the cell " + cell.name() + " responds. Start or restore one first.");
+    }
+    boolean founds = cell.addresses().equals(List.of(cluster.address()));
     return new NodeIdentity(
         UUID.randomUUID(),
         cell.cluster(),
@@ -204,6 +209,11 @@ public final class ClusterSetup implements AutoCloseable {
    */
   public List<PeerStatus> hellos() {
     return discover(cluster.locality().cell()).requireNodes();
+  }
+
+  /** Like {@link #hellos()}, for any cell. */
+  public List<PeerStatus> nodesOf(Cell cell) {
+    return discover(cell.name()).requireNodes();
   }
 
   private NodeDiscovery discover(String cell) {

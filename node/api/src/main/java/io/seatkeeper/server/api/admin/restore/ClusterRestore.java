@@ -10,6 +10,7 @@ import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.backup.RestoredLogs;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
@@ -53,7 +54,8 @@ public final class ClusterRestore {
       long orders,
       long laterSales,
       List<String> notices,
-      boolean complete) {}
+      boolean complete,
+      CellDirectory cells) {}
 
   private ClusterRestore(BackupSource source, boolean quarantined, TimeSource time) {
     this.source = source;
@@ -154,7 +156,8 @@ public final class ClusterRestore {
             .sum(),
         workspaces.stream().flatMap(each -> sales.listPending(each.workspace())).count(),
         List.copyOf(cluster.notices),
-        complete);
+        complete,
+        CellDirectory.readFrom(cluster.catalogue()));
   }
 
   private static void reconcile(OfflineCluster cluster, BackupContents end, int series)
