@@ -27,6 +27,7 @@ class EnterCommandTest {
 
   private final StringWriter errors = new StringWriter();
   private List<String> addresses = List.of();
+  private String cell = "";
 
   @BeforeEach
   void chooseAddresses() {
@@ -49,6 +50,24 @@ class EnterCommandTest {
 
     assertThat(errors.toString()).contains("No node responds at").contains("Nothing was done");
     assertThat(data("n2")).doesNotExist();
+  }
+
+  @Test
+  void shouldNotBootstrapACellWhileASeedIsSilent() throws IOException {
+    cell = "us";
+
+    assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.NOT_VERIFIED);
+    assertThat(data("n1")).doesNotExist();
+  }
+
+  @Test
+  void shouldBootstrapANamedPrimaryCellWhenAllSeedsAreEmpty() throws IOException {
+    cell = "eu";
+
+    try (ClusterSetup other = new ClusterSetup(Configuration.read(yaml("n2")).node());
+        var _ = other.openEmptySeedsCheck()) {
+      assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.OK);
+    }
   }
 
   @Test
@@ -117,6 +136,7 @@ class EnterCommandTest {
         data: '%s'
         node:
           name: %s
+          cell: '%s'
         cluster:
           address: %s
           seeds: [%s]
@@ -125,6 +145,7 @@ class EnterCommandTest {
             .formatted(
                 data(name),
                 name,
+                cell,
                 addresses.get(name.equals("n1") ? 0 : 1),
                 String.join(", ", addresses)));
   }

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
@@ -9,8 +10,10 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.peer.ShardPlacementsMessage;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.util.List;
@@ -61,6 +64,12 @@ record LogRpcHandler(
         () -> {
           int needed =
               replica(group).appliedState().readState(StateMachineProgressView::behaviourVersion);
+          // The founder sets a new cell's feature version only while it is the sole member.
+          if (identity.cell() != Cell.PRIMARY
+              && group.equals(DataDirectory.MAIN)
+              && !VersionedFeature.CELLS.isEnabledAt(needed)) {
+            throw new PeerRefusedException("The cell's first node is still starting.");
+          }
           if (knows < needed) {
             throw new PeerRefusedException(
                 "%s is at feature version %d, but the node's build supports only up to %d: start the"

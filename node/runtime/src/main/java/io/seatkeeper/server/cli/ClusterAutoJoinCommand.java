@@ -1,6 +1,7 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.raft.EmptySeeds;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -8,6 +9,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -27,7 +29,10 @@ import picocli.CommandLine.Option;
           + " that responds. If none responds in time, the exit code is 1 and nothing is written.",
       "Only the node named by --founder bootstraps a cluster, and only if no seed responds. Remove"
           + " that option once the cluster exists, or use --require-empty-seeds: otherwise that"
-          + " node bootstraps a second cluster if it loses its directory and cannot reach any seed."
+          + " node bootstraps a second cluster if it loses its directory and cannot reach any"
+          + " seed.",
+      "A node with 'node.cell' founds or joins that cell, and needs no --founder. It bootstraps a"
+          + " cluster only if every seed confirms that it is empty."
     })
 final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   /** The delay between join attempts. */
@@ -78,12 +83,17 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   private int ensureInitialised(ClusterSetup setup) {
     if (setup.isInitialised()) {
       System.out.println("The data directory is already initialised.");
-    } else if (requireEmptySeeds) {
+    } else if (requireEmptySeeds || hasCell()) {
+      // A silent seed may be the primary cell, behind a broken link.
       joinOrAwaitEmptySeeds(setup);
     } else {
       joinWithTimeout(setup);
     }
     return ExitCode.OK;
+  }
+
+  private boolean hasCell() {
+    return !Objects.requireNonNull(nodeConfig().cluster()).locality().cell().isEmpty();
   }
 
   private void joinWithTimeout(ClusterSetup setup) {
@@ -103,11 +113,12 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   }
 
   private void joinOrAwaitEmptySeeds(ClusterSetup setup) {
-    long reminded = TimeSource.SYSTEM.nanos() - REMINDER_NANOS;
+    long began = TimeSource.SYSTEM.nanos();
+    long reminded = began - REMINDER_NANOS;
     try (EmptySeeds seeds = setup.openEmptySeedsCheck()) {
       for (var failure = tryJoin(setup); failure != null; failure = tryJoin(setup)) {
         String status = "Waiting for a cluster. " + failure.getMessage();
-        if (setup.nodeName().equals(founder)) {
+        if (setup.nodeName().equals(founder) && failure instanceof PeerUnreachableException) {
           List<String> unconfirmed = seeds.unconfirmed();
           if (unconfirmed.isEmpty()) {
             bootstrap(setup);
@@ -116,6 +127,10 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
           status =
               "Not bootstrapping: %s may hold a cluster's data. %s"
                   .formatted(String.join(", ", unconfirmed), status);
+        }
+        if (!requireEmptySeeds
+            && TimeSource.SYSTEM.nanos() - began >= TimeUnit.SECONDS.toNanos(seconds)) {
+          throw failure;
         }
         if (TimeSource.SYSTEM.nanos() - reminded >= REMINDER_NANOS) {
           reminded = TimeSource.SYSTEM.nanos();
@@ -129,12 +144,18 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
     }
   }
 
-  /** Returns null once it has joined, or else why no seed responds. */
-  private static @Nullable PeerUnreachableException tryJoin(ClusterSetup setup) {
+  /** Returns null once it has joined, or else why it cannot yet. */
+  private @Nullable RuntimeException tryJoin(ClusterSetup setup) {
     try {
       System.out.println("Joined cluster " + setup.join().cluster() + ".");
       return null;
     } catch (PeerUnreachableException e) {
+      return e;
+    } catch (PeerRefusedException e) {
+      if (!hasCell()) {
+        throw e;
+      }
+      // Another cell can respond long before this one, or the primary cell, has a leader.
       return e;
     }
   }
