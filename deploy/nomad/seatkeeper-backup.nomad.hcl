@@ -27,8 +27,20 @@ variable "backup_keep_days" {
   default = 14
 }
 
+# Where the job may run. With cells, only the cell's own datacenters.
+variable "datacenters" {
+  type    = list(string)
+  default = ["*"]
+}
+
+# The nodes' cell. Empty in a cluster without cells.
+variable "cell" {
+  type    = string
+  default = ""
+}
+
 job "seatkeeper-backup" {
-  datacenters = ["*"]
+  datacenters = var.datacenters
   type        = "batch"
 
   periodic {
@@ -95,6 +107,7 @@ EOT
         data        = <<EOT
 node:
   name: n0
+  ${var.cell == "" ? "" : "cell: '${var.cell}'"}
 cluster:
   address: ${var.seeds[0]}
   seeds: ${jsonencode(var.seeds)}

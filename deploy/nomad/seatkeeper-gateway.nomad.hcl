@@ -22,8 +22,14 @@ variable "open_files" {
   default = 131072
 }
 
+# Where the job may run. With cells, only the cell's own datacenters.
+variable "datacenters" {
+  type    = list(string)
+  default = ["*"]
+}
+
 job "seatkeeper-gateway" {
-  datacenters = ["*"]
+  datacenters = var.datacenters
   type        = "service"
   priority    = 70
 

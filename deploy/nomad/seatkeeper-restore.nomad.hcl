@@ -32,8 +32,14 @@ variable "quarantine" {
   default = false
 }
 
+# Where the job may run. With cells, only the cell's own datacenters.
+variable "datacenters" {
+  type    = list(string)
+  default = ["*"]
+}
+
 job "seatkeeper-restore" {
-  datacenters = ["*"]
+  datacenters = var.datacenters
   type        = "batch"
 
   group "restore" {

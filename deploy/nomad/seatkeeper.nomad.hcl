@@ -62,8 +62,32 @@ variable "open_files" {
   default = 131072
 }
 
+# Where the job may run. With cells, only the cell's own datacenters.
+variable "datacenters" {
+  type    = list(string)
+  default = ["*"]
+}
+
+# The nodes' cell. Empty in a cluster without cells.
+variable "cell" {
+  type    = string
+  default = ""
+}
+
+# The nodes' region, which events choose as their home. It need not be Nomad's.
+variable "region" {
+  type    = string
+  default = "local"
+}
+
+# Peer addresses of another cell, whose cluster this one joins. They need `cell`, and disable `founder`.
+variable "remote_seeds" {
+  type    = list(string)
+  default = []
+}
+
 job "seatkeeper" {
-  datacenters = ["*"]
+  datacenters = var.datacenters
   type        = "service"
   priority    = 80
 
@@ -189,7 +213,7 @@ job "seatkeeper" {
         readonly_rootfs = true
         cap_drop        = ["all"]
         security_opt    = ["no-new-privileges"]
-        args            = ["admin", "enter", "--config", "/local/seatkeeper.yaml", "--founder", "${var.founder}", "--shards", "${var.shards}"]
+        args            = ["admin", "enter", "--config", "/local/seatkeeper.yaml", "--founder", length(var.remote_seeds) == 0 ? var.founder : "", "--shards", "${var.shards}"]
 
         healthchecks {
           disable = true
@@ -221,9 +245,11 @@ job "seatkeeper" {
 data: /var/lib/seatkeeper/data
 node:
   name: n{{ env "NOMAD_ALLOC_INDEX" }}
+  region: '${var.region}'
+  ${var.cell == "" ? "" : "cell: '${var.cell}'"}
 cluster:
   address: {{ env "NOMAD_IP_peer" }}:{{ env "NOMAD_PORT_peer" }}
-  seeds: ${jsonencode(var.seeds)}
+  seeds: ${jsonencode(var.cell == "" ? var.seeds : concat(var.seeds, var.remote_seeds))}
   tls:
     certificate: /secrets/node.pem
     key: /secrets/node.key
@@ -327,10 +353,12 @@ workspace:
   mode: ${var.mode}
 node:
   name: n{{ env "NOMAD_ALLOC_INDEX" }}
+  region: '${var.region}'
+  ${var.cell == "" ? "" : "cell: '${var.cell}'"}
 cluster:
   address: {{ env "NOMAD_IP_peer" }}:{{ env "NOMAD_PORT_peer" }}
   gateway-port: {{ env "NOMAD_PORT_gateway" }}
-  seeds: ${jsonencode(var.seeds)}
+  seeds: ${jsonencode(var.cell == "" ? var.seeds : concat(var.seeds, var.remote_seeds))}
   tls:
     certificate: /secrets/node.pem
     key: /secrets/node.key

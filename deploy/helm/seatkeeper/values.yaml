@@ -28,6 +28,15 @@ nodes:
   # The initial number of shards. Add more with 'seatkeeper admin shards --add'.
   shards: 1
   region: local
+  # The cell that this release runs (docs/operators/kubernetes.md#add-a-cell). Empty in a cluster without cells.
+  cell: ""
+  # Peer addresses (host:port) of another cell. With them, this release joins that cell's cluster and never bootstraps one.
+  remoteSeeds: []
+  # Nodes are POD.DOMAIN to each other and to other cells. The default is NAME-peers.NAMESPACE.svc.CLUSTERDOMAIN. Set it at
+  # the installation only.
+  peerDomain: ""
+  # Annotations of the headless Service, for a controller that publishes these names.
+  peerAnnotations: {}
   # A staged upgrade: only nodes with this number or a higher one get the new version. 0: all, one after another.
   updatePartition: 0
   # An upgrade is refused while a node is not ready, as it would stop another one. true where the upgrade is what mends it.
@@ -101,7 +110,7 @@ drainMillis: 5000
 # How nodes know each other. Without tls whoever reaches the port between nodes can read and change everything.
 tls:
   enabled: true
-  # A Secret of type kubernetes.io/tls with tls.crt, tls.key and ca.crt, for *.NAME-peers.NAMESPACE.svc.CLUSTERDOMAIN,
+  # A Secret of type kubernetes.io/tls with tls.crt, tls.key and ca.crt, for *.DOMAIN (see nodes.peerDomain),
   # as server and as client. Where nothing is said: NAME-peers, which certManager makes.
   existingSecret: ""
   certManager:
@@ -154,6 +163,8 @@ networkPolicy:
   # such as [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: traefik}}}]. Where a load balancer reaches the pods
   # itself: [{ipBlock: {cidr: 0.0.0.0/0}}]. [] is nobody.
   ingressFrom: null
+  # The nodes of other cells, which may use the peer port: NetworkPolicyPeers, such as [{ipBlock: {cidr: 10.245.0.0/16}}].
+  cellsFrom: []
   # Who may read /metrics, which is on the same port: the policy lets them ask the API too. They have no key.
   monitoringFrom:
     - namespaceSelector:
@@ -165,6 +176,8 @@ serviceMonitor:
   enabled: false
   # The alert rules count on it.
   interval: 5s
+  # The label `cluster`, which must be the same in all cells. The default is the release's name.
+  cluster: ""
   labels: {}
 
 # How long a start may take: a node that replays its log or waits for the others and is killed begins anew. One that is

@@ -42,3 +42,23 @@
 {{- end -}}
 {{- end -}}
 {{- end -}}
+
+{{/* Each of these mistakes would otherwise show only once the volumes are initialised. */}}
+{{- define "seatkeeper.checkCell" -}}
+{{- range .Values.nodes.remoteSeeds -}}
+{{- if contains (printf ".%s:" (include "seatkeeper.peerDomain" $)) . -}}
+{{- fail (printf "nodes.remoteSeeds: %s is a name of this release. Give each cell its own namespace, release name or nodes.peerDomain." .) -}}
+{{- end -}}
+{{- end -}}
+{{- if .Values.nodes.remoteSeeds -}}
+{{- if .Values.nodes.found -}}
+{{- fail "nodes.found would bootstrap a separate cluster. Leave it out: with nodes.remoteSeeds, the first node founds its cell by itself." -}}
+{{- end -}}
+{{- if not .Values.nodes.cell -}}
+{{- fail "nodes.remoteSeeds needs nodes.cell. Without it, these nodes would join the primary cell and copy its buyers' data." -}}
+{{- end -}}
+{{- if and .Values.networkPolicy.enabled (not .Values.networkPolicy.cellsFrom) -}}
+{{- fail "networkPolicy.cellsFrom: name the nodes of the other cells, such as [{ipBlock: {cidr: 10.244.0.0/16}}]. Cells connect in both directions." -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}

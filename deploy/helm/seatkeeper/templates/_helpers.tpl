@@ -39,7 +39,7 @@ app.kubernetes.io/component: backup
 
 {{/* The domain in which every node has its name. */}}
 {{- define "seatkeeper.peerDomain" -}}
-{{ include "seatkeeper.name" . }}-peers.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{ .Values.nodes.peerDomain | default (printf "%s-peers.%s.svc.%s" (include "seatkeeper.name" .) .Release.Namespace .Values.clusterDomain) }}
 {{- end -}}
 
 {{/* Where gateways reach every node. */}}
@@ -70,6 +70,9 @@ plain-text: true
 {{- range $ordinal := until (min 3 (int .Values.nodes.replicas) | int) }}
 - {{ include "seatkeeper.name" $ }}-{{ $ordinal }}.{{ include "seatkeeper.peerDomain" $ }}:{{ int $.Values.ports.peer }}
 {{- end }}
+{{- range .Values.nodes.remoteSeeds }}
+- {{ quote . }}
+{{- end }}
 {{- end -}}
 
 {{/* What the chart itself decides; it goes before what nodes.config says. */}}
@@ -81,6 +84,9 @@ keys-file: /var/lib/seatkeeper/keys
 node:
   name: {{ .name }}
   region: {{ .root.Values.nodes.region }}
+  {{- with .root.Values.nodes.cell }}
+  cell: {{ quote . }}
+  {{- end }}
 cluster:
   address: {{ .name }}.{{ include "seatkeeper.peerDomain" .root }}:{{ int .root.Values.ports.peer }}
   listen: 0.0.0.0

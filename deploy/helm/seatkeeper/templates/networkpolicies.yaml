@@ -22,6 +22,9 @@ spec:
             matchLabels:
               {{- include "seatkeeper.backupSelectorLabels" . | nindent 14 }}
         {{- end }}
+        {{- with .Values.networkPolicy.cellsFrom }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
       ports:
         - protocol: TCP
           port: peer

@@ -25,5 +25,9 @@ spec:
         - targetLabel: job
           replacement: seatkeeper
         - targetLabel: cluster
-          replacement: {{ .Release.Name }}
+          replacement: {{ .Values.serviceMonitor.cluster | default .Release.Name | quote }}
+        {{- with .Values.nodes.cell }}
+        - targetLabel: cell
+          replacement: {{ quote . }}
+        {{- end }}
 {{- end }}

@@ -6,6 +6,10 @@ metadata:
   name: {{ $name }}-peers
   labels:
     {{- include "seatkeeper.labels" . | nindent 4 }}
+  {{- with .Values.nodes.peerAnnotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true

@@ -2,6 +2,7 @@
 {{- if and .Values.nodes.found .Release.IsUpgrade }}
 {{- fail "nodes.found is for the installation only: the cluster is there. Leave it out." }}
 {{- end }}
+{{- include "seatkeeper.checkCell" . }}
 {{- include "seatkeeper.checkAllReady" . }}
 {{- include "seatkeeper.checkBackupClaim" . }}
 apiVersion: apps/v1

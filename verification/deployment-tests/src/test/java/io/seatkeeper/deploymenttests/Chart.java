@@ -45,7 +45,8 @@ final class Chart {
    * ingress controller is.
    */
   static List<String> values() {
-    return List.of("", "minimal.yaml", "founding.yaml", "certificates.yaml", "gateways.yaml");
+    return List.of(
+        "", "minimal.yaml", "founding.yaml", "certificates.yaml", "gateways.yaml", "cell.yaml");
   }
 
   /** Looks the chart over with a file of values. */

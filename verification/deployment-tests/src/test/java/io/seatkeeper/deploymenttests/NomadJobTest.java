@@ -154,6 +154,17 @@ class NomadJobTest {
             Path.of(group.path("task").path(task).at("/volume_mount/destination").asText()));
   }
 
+  /** Without its cell, a task would join or back up the primary cell. */
+  @ParameterizedTest
+  @ValueSource(strings = {NODES, BACKUP})
+  void shouldGiveEveryTaskItsCell(String file) throws Exception {
+    for (JsonNode task : NomadJob.parse(text(file)).group().path("task")) {
+      ClusterConfig cluster = Objects.requireNonNull(configuration(task).node().cluster());
+
+      assertThat(cluster.locality().cell()).isEqualTo("us");
+    }
+  }
+
   @Test
   void shouldNotRestartANodeBecauseACheckTimesOut() throws Exception {
     assertThat(NomadJob.parse(text(NODES)).group().findValues("check_restart")).isEmpty();
@@ -197,7 +208,11 @@ class NomadJobTest {
   private Configuration configuration(JsonNode task) throws Exception {
     String mode = NomadJob.parse(text(NODES)).tree().at("/variable/mode/default").asText();
     String text =
-        task.at("/template/0/data")
+        task.path("template").findParents("destination").stream()
+            .filter(each -> each.path("destination").asText().endsWith(".yaml"))
+            .findFirst()
+            .orElseThrow()
+            .path("data")
             .asText()
             .replace("{{ env \"NOMAD_ALLOC_INDEX\" }}", "2")
             .replace("{{ env \"NOMAD_IP_peer\" }}", "10.0.0.3")
@@ -205,7 +220,13 @@ class NomadJobTest {
             .replace("{{ env \"NOMAD_PORT_http\" }}", "8080")
             .replace("{{ env \"NOMAD_PORT_gateway\" }}", "7201")
             .replace("${var.mode}", mode)
-            .replaceAll("\\$\\{var.backup_volume == \"\" \\? \"\" : \"(.*)\"}", "$1")
+            .replace("${var.region}", "us-east")
+            .replace("${var.cell}", "us")
+            .replace("${var.seeds[0]}", "10.0.0.1:7101")
+            .replace(
+                "${jsonencode(var.cell == \"\" ? var.seeds : concat(var.seeds, var.remote_seeds))}",
+                "[\"10.0.0.3:7101\",\"10.1.0.1:7101\"]")
+            .replaceAll("\\$\\{var.(?:backup_volume|cell) == \"\" \\? \"\" : \"(.*)\"}", "$1")
             .replace("${jsonencode(var.trusted_proxies)}", "[\"10.0.0.100\"]")
             .replace("${jsonencode(var.seeds)}", "[\"10.0.0.1:7101\",\"10.0.0.3:7101\"]")
             .replace("${jsonencode(var.nodes)}", "[\"10.0.0.1:7201\"]");
