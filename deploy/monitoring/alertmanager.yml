@@ -8,7 +8,7 @@
 
 route:
   receiver: ticket
-  group_by: [cluster, alertname]
+  group_by: [cluster, cell, alertname]
   group_wait: 1m
   group_interval: 5m
   repeat_interval: 12h
@@ -36,15 +36,15 @@ inhibit_rules:
   # A page is not also a ticket.
   - source_matchers: ['severity = page']
     target_matchers: ['severity = ticket']
-    equal: [alertname, cluster, node, shard, certificate]
+    equal: [alertname, cluster, cell, node, shard, certificate]
   # A node that is down lags, too.
   - source_matchers: ['alertname = SeatkeeperNodeDown']
     target_matchers: ['alertname =~ "SeatkeeperVoteAwaited|SeatkeeperReplicaLagging|SeatkeeperReplicaNotReady|SeatkeeperClockOffset|SeatkeeperNodeRestarts|SeatkeeperNodeFailed"']
-    equal: [cluster, node]
+    equal: [cluster, cell, node]
   # Without a leader nothing of the shard can be as it should.
   - source_matchers: ['alertname = SeatkeeperNoLeader']
     target_matchers: ['alertname =~ "SeatkeeperQuorumAtRisk|SeatkeeperVoteAwaited|SeatkeeperReplicaLagging|SeatkeeperReplicaNotReady"']
-    equal: [cluster, shard]
+    equal: [cluster, cell, shard]
   - source_matchers: ['alertname = SeatkeeperNoLeader']
     target_matchers: ['alertname =~ "SeatkeeperHoldLatency|SeatkeeperRefusals|SeatkeeperSaleStandsStill|SeatkeeperDoorStandsStill|SeatkeeperGatewayWithoutNodes"']
-    equal: [cluster]
+    equal: [cluster, cell]

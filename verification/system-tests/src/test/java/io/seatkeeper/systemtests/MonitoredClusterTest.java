@@ -57,11 +57,18 @@ class MonitoredClusterTest {
   /** What the dashboards' variables stand for. A minute's rates outlast the sale. */
   private static final Map<String, String> VARIABLES =
       Map.of(
-          "$cluster", "test",
-          "$node", ".*",
-          "$shard", ".*",
-          "$event", EVENT,
-          "$__rate_interval", "1m");
+          "$cluster",
+          "test",
+          "$cell",
+          ".*",
+          "$node",
+          ".*",
+          "$shard",
+          ".*",
+          "$event",
+          EVENT,
+          "$__rate_interval",
+          "1m");
 
   /** Meters that these two nodes do not show, and why. */
   private static final Map<String, String> NOT_SHOWN =

@@ -43,6 +43,14 @@ class AlertDocumentTest {
   }
 
   @Test
+  void shouldKeepCellsApartInEveryRule() {
+    assertThat(AlertRule.all())
+        .extracting(AlertRule::expression)
+        .allSatisfy(
+            query -> assertThat(query).doesNotContainPattern("\\b(by|on) \\((?!cluster, cell\\b)"));
+  }
+
+  @Test
   void shouldSayWhatIsAndWhatToDo() {
     assertThat(alerts)
         .allSatisfy(

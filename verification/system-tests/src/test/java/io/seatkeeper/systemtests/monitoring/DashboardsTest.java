@@ -98,6 +98,16 @@ class DashboardsTest {
   }
 
   @Test
+  void shouldNotMergeShardsNodesOrEventsOfDifferentCells() {
+    assertThat(panels())
+        .flatExtracting(Panel::expressions)
+        .allSatisfy(
+            query ->
+                assertThat(query)
+                    .doesNotContainPattern("by \\((?!cell\\b)[^)]*(shard|instance|node|event)"));
+  }
+
+  @Test
   void shouldPlacePanelsSideBySide() {
     for (Dashboard dashboard : dashboards) {
       Set<String> cells = new HashSet<>();
