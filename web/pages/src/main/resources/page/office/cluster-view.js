@@ -1,6 +1,6 @@
 import { css, html, nothing } from 'lit';
 import './cluster-alerts.js';
-import { renderCells } from './cluster-cells.js';
+import { cellProblems, cellStyles, renderCells } from './cluster-cells.js';
 import './cluster-nodes.js';
 import './cluster-plots.js';
 import './cluster-shards.js';
@@ -29,7 +29,7 @@ export class ClusterView extends OfficePart {
     outcome: { state: true },
   };
 
-  static styles = [office, css`
+  static styles = [office, cellStyles, css`
     h1 { font-size: 24px; letter-spacing: -.02em; }
     .stale { filter: grayscale(1); }
     #wish { max-width: 480px; }
@@ -183,8 +183,8 @@ export class ClusterView extends OfficePart {
       <div role="status">${this.renderDoing()}</div></div>
       ${stale ? nothing : this.renderOwn()}
       <div class="stack ${stale ? 'stale' : ''}">
-        <cluster-alerts .alerts=${this.alerts} .checks=${cluster.checks}></cluster-alerts>
-        ${renderCells(this.cluster.cells)}<cluster-nodes .cluster=${cluster} ?locked=${locked} ?inTurn=${this.inTurn}></cluster-nodes>
+        ${renderCells(cluster.cells)}<cluster-alerts .alerts=${this.alerts} .checks=${cluster.checks}></cluster-alerts>
+        <cluster-nodes .cluster=${cluster} ?locked=${locked} ?inTurn=${this.inTurn}></cluster-nodes>
         <cluster-shards .cluster=${cluster} ?locked=${locked}></cluster-shards>
         <cluster-plots .desk=${this.desk} .cluster=${cluster}></cluster-plots></div>
       ${this.renderWish()}</div>`;
@@ -256,7 +256,7 @@ function overall({ checks, cells = [] }, alerts, stale) {
   if (stale) {
     return { word: text('notHeard'), sign: '✕', tone: 'warn' };
   }
-  const found = [...checks, ...cells.filter(({ reachable }) => !reachable), ...(alerts?.alerts ?? [])];
+  const found = [...checks, ...cellProblems(cells), ...(alerts?.alerts ?? [])];
   const critical = found.some(({ severity }) => severity === 'critical');
   const unheard = Boolean(alerts?.source) && !alerts.reachable;
   return found.length === 0 && !unheard ? { word: text('allWell'), sign: '✓', tone: 'good' }

@@ -106,7 +106,8 @@ final class HttpStack implements AutoCloseable {
             metricRegistry.commandRates(),
             config.telemetry().alertmanager(),
             drain.standaloneDrain(),
-            time);
+            time,
+            context.cells());
     Stream.concat(cluster.routes().stream(), new BackupEndpoints(node, backup).routes().stream())
         .forEach(route -> routes.add(route.withScopeCheck(keys)));
     this.page =

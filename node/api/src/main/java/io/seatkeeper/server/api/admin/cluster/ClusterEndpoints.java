@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Drain;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Drained;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Transfer;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Transferred;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -51,6 +52,7 @@ public final class ClusterEndpoints implements AutoCloseable {
   private final @Nullable ClusterAdminClient clusterAdminClient;
   private final AtomicBoolean standaloneDraining;
   private final ClusterState state;
+  private final CellOverview overview;
   private final ClusterCommandRates clusterCommandRates;
   private final Alertmanager alertmanager;
 
@@ -65,13 +67,15 @@ public final class ClusterEndpoints implements AutoCloseable {
       CommandRates rates,
       @Nullable URI alertmanager,
       AtomicBoolean standaloneDraining,
-      TimeSource time) {
+      TimeSource time,
+      Cells cells) {
     this.reporter = reporter;
     this.standaloneDraining = standaloneDraining;
     this.time = time;
     this.clusterAdminClient =
         reporter.node().cluster().map(ClusterParticipant::adminClient).orElse(null);
     this.state = new ClusterState(reporter, clusterAdminClient, time);
+    this.overview = new CellOverview(cells, state, time);
     this.clusterCommandRates = new ClusterCommandRates(rates, ownName(), clusterAdminClient);
     this.alertmanager = new Alertmanager(alertmanager, time);
     if (clusterAdminClient != null) {
@@ -129,7 +133,7 @@ public final class ClusterEndpoints implements AutoCloseable {
   }
 
   private ApiResponse readStatus(Exchange exchange) {
-    return ApiResponse.json(200, state.current());
+    return ApiResponse.json(200, overview.current());
   }
 
   private ApiResponse readSeries(Exchange exchange) {

@@ -27,7 +27,11 @@ public final class ClusterResponses {
       @ApiDoc(
               "All cells; absent in a cluster without cells. The other fields describe the cell of"
                   + " the responding node.")
-          @Nullable List<ClusterCell> cells) {}
+          @Nullable List<ClusterCell> cells) {
+    Cluster withCells(List<ClusterCell> all) {
+      return new Cluster(node, alone, at, nodes, shards, checks, placement, all);
+    }
+  }
 
   @Json
   @ResponseSchema
@@ -205,5 +209,28 @@ public final class ClusterResponses {
       @ApiDoc("Whether the responding node is in it.") boolean own,
       @ApiDoc("Whether the responding node can reach it.") boolean reachable,
       @ApiDoc("The regions of its nodes.") List<String> regions,
-      @ApiDoc("The number of its nodes.") int nodes) {}
+      @ApiDoc("The number of its nodes.") int nodes,
+      @ApiDoc(
+              "Its own report; absent while it is unreachable, has no leader or runs an older"
+                  + " build.")
+          @Nullable CellStatus status) {}
+
+  @Json
+  @ResponseSchema
+  public record CellStatus(
+      @ApiDoc("The cell's nodes, sorted by name.") List<CellNode> nodes,
+      @ApiDoc("Problems found in the cell, most severe first.") List<Check> checks) {}
+
+  @Json
+  @ResponseSchema
+  public record CellNode(
+      @ApiDoc("The node's name, or its address if it has never responded.") String name,
+      @ApiDoc("The node's region.") String region,
+      @ApiDoc("Whether its cell heard from it in the last three seconds.") boolean alive,
+      @ApiDoc("Whether it is ready.") boolean ready,
+      @ApiDoc("Whether it is draining.") boolean draining,
+      @ApiDoc("The shards of its cell that it leads.") List<String> leads,
+      @ApiDoc("Its build version.") @Nullable String version,
+      @ApiDoc("The highest feature version that its build supports.")
+          @Nullable Integer behaviour) {}
 }

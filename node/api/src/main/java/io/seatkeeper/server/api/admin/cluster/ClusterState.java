@@ -9,13 +9,10 @@ import io.seatkeeper.replication.cluster.ClusterAdminClient.KnownNode;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.placement.Cell;
-import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Clock;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Cluster;
-import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterCell;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterPlacement;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.PreferredRegion;
@@ -33,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's view of the cluster. Requests a report from every node on demand, and keeps the last
+ * This node's view of its cell. Requests a report from every node on demand, and keeps the last
  * report of unreachable nodes. Safe for concurrent use.
  */
 final class ClusterState {
@@ -117,7 +114,7 @@ final class ClusterState {
         table.shards(),
         new ClusterHealthChecks(named, table.shards(), nodes).runAll(tolerance),
         node.placement().map(each -> placement(tolerance, each.preferredRegions())).orElse(null),
-        cellsOf(node));
+        null);
   }
 
   private static ClusterPlacement placement(FaultTolerance tolerance, Map<String, String> regions) {
@@ -249,22 +246,5 @@ final class ClusterState {
         null,
         null,
         null);
-  }
-
-  private static @Nullable List<ClusterCell> cellsOf(Node node) {
-    CellDirectory directory = node.router().cells();
-    return directory.others().isEmpty()
-        ? null
-        : directory.all().stream()
-            .map(
-                cell ->
-                    new ClusterCell(
-                        cell.name(),
-                        cell.number() == Cell.PRIMARY,
-                        cell.number() == directory.self(),
-                        node.cells().orElseThrow().channels().isReachable(cell),
-                        cell.regions(),
-                        cell.addresses().size()))
-            .toList();
   }
 }
