@@ -5,6 +5,8 @@ import io.seatkeeper.replication.backup.BackupEncryption;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
+import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.server.api.admin.cluster.BackupResponses.BackupState;
@@ -12,6 +14,7 @@ import io.seatkeeper.server.api.admin.cluster.BackupResponses.BackupStatus;
 import io.seatkeeper.server.api.admin.cluster.BackupResponses.BackupStep;
 import io.seatkeeper.server.api.admin.cluster.BackupResponses.LogSnapshot;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.upgrade.CellVersions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +34,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Backs up the cluster while sales continue: a snapshot of each log with its audit logs.",
+      "With cells, it backs up only the node's own cell.",
       "For a standalone node, run it on the node's machine as the node's user.",
       "Without --to: shows how far the continuous backup of the node on this machine reaches"
           + " (setting 'backup')."
@@ -69,7 +73,22 @@ final class BackupCommand extends AdminCommand.Subcommand {
     }
     return node.cluster() == null
         ? backUpAndReport(to -> copyStandalone(node.dataDirectory(), to))
-        : runOnCluster(setup -> backUpAndReport(setup::backup));
+        : runOnCluster(
+            setup -> {
+              printScope(CellVersions.directoryOf(setup.hellos()));
+              return backUpAndReport(setup::backup);
+            });
+  }
+
+  /** A cell's backup must not be taken for the whole cluster's. */
+  static void printScope(CellDirectory cells) {
+    if (!cells.others().isEmpty()) {
+      System.out.println(
+          "This backup covers only the cell %s. Back up and drill the others separately: %s."
+              .formatted(
+                  cells.own().name(),
+                  String.join(", ", cells.others().stream().map(Cell::name).toList())));
+    }
   }
 
   private static int printStatus(LocalNodeClient node) throws InterruptedException {

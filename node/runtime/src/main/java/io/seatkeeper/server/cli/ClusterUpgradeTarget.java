@@ -108,7 +108,11 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
       }
     }
     if (!unheard.isEmpty()) {
-      return String.join(", ", unheard) + " does not respond to the other nodes: start it first.";
+      return String.join(", ", unheard)
+          + " does not respond to the other nodes: start it first."
+          + (statuses.getFirst().cells().others().isEmpty()
+              ? ""
+              : " If it is in another cell, leave it out: cells are upgraded one at a time.");
     }
     for (String node : urls.keySet()) {
       String problem = fleet.findProblem(node);

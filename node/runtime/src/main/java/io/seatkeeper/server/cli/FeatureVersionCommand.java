@@ -4,6 +4,8 @@ import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.server.upgrade.CellVersions;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Option;
           + " build supports.",
       "--switch permanently moves every shard to a newer version: builds that do not support it can"
           + " no longer be in the cluster. It is rejected while any member, voter or not, lacks"
-          + " support or is unreachable."
+          + " support or is unreachable.",
+      "With cells, it switches only the node's own cell, but checks the members of all."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -48,7 +51,9 @@ final class FeatureVersionCommand extends AdminCommand.Subcommand {
           if (switches) {
             switchAll(setup, version, System.out::println);
           } else {
-            printVersions(setup.hellos());
+            List<PeerStatus> nodes = setup.hellos();
+            printVersions(nodes);
+            printOtherCells(setup, nodes);
           }
           return ExitCode.OK;
         });
@@ -57,16 +62,25 @@ final class FeatureVersionCommand extends AdminCommand.Subcommand {
   /** Switches every shard that is at an older version. */
   static void switchAll(ClusterSetup setup, int version, Consumer<String> progress) {
     List<PeerStatus> nodes = setup.hellos();
+    CellVersions cells = CellVersions.fetch(setup, nodes);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
       String shard = log.group();
       int before = shardVersion(nodes, shard);
       if (before >= version) {
         progress.accept(shard + " is at behaviour version " + before + " already.");
       } else {
+        cells.requireSupportFor(version);
         setup.switchBehaviour(shard, version);
         progress.accept(shard + " is at behaviour version " + version + " now. This is permanent.");
       }
     }
+    cells.describe(nodes.getFirst().build(), version).forEach(progress);
+  }
+
+  static void printOtherCells(ClusterSetup setup, List<PeerStatus> nodes) {
+    CellVersions.fetch(setup, nodes)
+        .describe(nodes.getFirst().build(), shardVersion(nodes, DataDirectory.MAIN))
+        .forEach(System.out::println);
   }
 
   /** The highest version that any node reports for a shard; 0 if none does. */

@@ -90,6 +90,13 @@ final class RestoreCommand extends AdminCommand.Subcommand {
               + " calls the payment provider. To review it first, restore with --quarantine. To"
               + " test a backup, use 'admin drill'.");
     }
+    if (!report.cells().others().isEmpty()) {
+      System.out.println(
+          "Only the cell "
+              + report.cells().own().name()
+              + " was restored. To replace the original: seatkeeper admin cells --attach --config"
+              + " FILE");
+    }
   }
 
   @Command(
@@ -139,6 +146,7 @@ final class RestoreCommand extends AdminCommand.Subcommand {
     }
 
     private int evaluateRestore(BackupCondition condition, ClusterRestore.Report report) {
+      BackupCommand.printScope(report.cells());
       long end = report.restore().backupEndMillis();
       System.out.println(
           "Restored to " + BackupInput.formatTime(report.restore().restorePointMillis()) + ".");

@@ -6,6 +6,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
+import io.seatkeeper.server.upgrade.CellVersions;
 import io.seatkeeper.server.upgrade.RollingUpgrade;
 import io.seatkeeper.server.upgrade.UpgradeReport;
 import java.io.IOException;
@@ -38,7 +39,8 @@ import picocli.CommandLine.Option;
           + " the next follows once it has caught up.",
       "If a node does not become ready in time, exits, or fails more requests than it did before"
           + " and than the others do, every node is rolled back.",
-      "The feature version is not changed, so that a rollback stays possible: see admin behaviour."
+      "The feature version is not changed, so that a rollback stays possible: see admin behaviour.",
+      "With cells, it upgrades only the node's own cell, and then lists the others."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -197,7 +199,9 @@ final class UpgradeCommand implements Callable<Integer> {
       ProgramClasspath target)
       throws InterruptedException {
     requireRollbackBuild(urls, fleet, target);
-    requireFeatureSupport(operator.hellos(), target);
+    List<PeerStatus> nodes = operator.hellos();
+    CellVersions cells = CellVersions.fetch(operator, nodes);
+    requireFeatureSupport(nodes, cells, target);
     UpgradeReport report =
         RollingUpgrade.run(
             new ClusterUpgradeTarget(operator, urls, fleet),
@@ -209,7 +213,8 @@ final class UpgradeCommand implements Callable<Integer> {
     writeJsonReport(report);
     return switch (report.result()) {
       case UPGRADED -> {
-        System.out.println("Every node runs " + target.displayName() + ".");
+        String scope = cells.others().isEmpty() ? "" : " of the cell " + cells.own();
+        System.out.println("Every node" + scope + " runs " + target.displayName() + ".");
         finishUpgrade(operator, finish);
         yield ExitCode.OK;
       }
@@ -241,9 +246,11 @@ final class UpgradeCommand implements Callable<Integer> {
     }
   }
 
-  private static void requireFeatureSupport(List<PeerStatus> nodes, ProgramClasspath target)
+  private static void requireFeatureSupport(
+      List<PeerStatus> nodes, CellVersions cells, ProgramClasspath target)
       throws InterruptedException {
     OptionalInt knows = target.maxFeatureVersion();
+    knows.ifPresent(cells::requireAtMost);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
       int needed = FeatureVersionCommand.shardVersion(nodes, log.group());
       if (knows.isPresent() && knows.getAsInt() < needed) {
@@ -268,7 +275,9 @@ final class UpgradeCommand implements Callable<Integer> {
         int known = FeatureVersionCommand.maxCommonVersion(operator.hellos());
         FeatureVersionCommand.switchAll(operator, known, System.out::println);
       } else {
-        adviseToSwitch(operator.hellos());
+        List<PeerStatus> nodes = operator.hellos();
+        adviseToSwitch(nodes);
+        FeatureVersionCommand.printOtherCells(operator, nodes);
       }
     } catch (PeerUnreachableException | PeerRefusedException e) {
       if (finish) {

@@ -42,7 +42,10 @@ final class LogBootstrap {
     List<Shard> shards = node.shards();
     // An added cell gets its workspaces and event numbers from the primary cell.
     boolean primary = node.router().cells().isPrimary();
-    boolean alone = node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true);
+    // With other cells, the operator switches: their builds may be older.
+    boolean alone =
+        node.router().cells().others().isEmpty()
+            && node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true);
     for (int ordinal = 0; ordinal < shards.size(); ordinal++) {
       Shard shard = shards.get(ordinal);
       if (shard.status().leader()) {
