@@ -146,7 +146,7 @@ public final class EventDetailsEndpoints {
         new KeptShow(
             metadata.key(),
             requireName(metadata, name),
-            kept.revision(),
+            eventDetails.documents().editionOf(kept),
             kept.record(),
             cancellationNote(metadata),
             letterhead.name().isEmpty() ? null : letterhead.name(),

@@ -11,8 +11,11 @@ import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.placement.CellDirectory;
+import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
@@ -274,5 +277,18 @@ public final class DocumentStore<T> {
   /** A record as a document that has not been stored yet. */
   public StoredDocument toDocument(String workspace, String name, T record) {
     return MoveParticipant.newDocument(workspace, kind.prefix() + name, strict.toJsonBytes(record));
+  }
+
+  /**
+   * Grows with each change. Unlike a revision, the time of the change survives a move between
+   * cells.
+   */
+  public long editionOf(Versioned<T> stored) {
+    boolean mayMove =
+        catalogue.read(
+            view ->
+                VersionedFeature.CELL_MOVES.isEnabledAt(view.behaviourVersion())
+                    && !ClusterDocuments.oldestFirst(view, CellDirectory.DOCUMENT).isEmpty());
+    return mayMove ? stored.storedWallMillis() : stored.revision();
   }
 }

@@ -17,8 +17,7 @@ public final class EventDetailsFeature extends ApiFeature {
 
   public EventDetailsFeature(
       ApiContext context, PromoCodeStore promoCodes, OnlineSaleGate onlineSale, DataKinds kinds) {
-    eventDetails =
-        new EventDetailsStore(context.stores().of(EventDetailsStore.KIND), context.catalogue());
+    eventDetails = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
     eventSchedule = new EventSchedule(context.catalogue(), eventDetails.documents());
     cancellations = new EventCancellationStore(context.stores());
     pictures = new PictureStore(context.catalogue(), context.dispatcher(), context.time());

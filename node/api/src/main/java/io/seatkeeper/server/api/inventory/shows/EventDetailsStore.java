@@ -1,10 +1,6 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.placement.CellDirectory;
-import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
@@ -39,10 +35,8 @@ public final class EventDetailsStore {
           QuotaClass.NORMAL);
 
   private final DocumentStore<Show> documents;
-  private final Shard catalogue;
 
-  EventDetailsStore(DocumentStore<Show> documents, Shard catalogue) {
-    this.catalogue = catalogue;
+  EventDetailsStore(DocumentStore<Show> documents) {
     this.documents = documents;
   }
 
@@ -67,18 +61,5 @@ public final class EventDetailsStore {
         newKey,
         PaperCommand.ANY_REVISION,
         ShowTimeParser.of(show).shiftToStart(show, starts));
-  }
-
-  /**
-   * Grows with each change. Unlike a revision, the time of the change survives a move between
-   * cells.
-   */
-  public long editionOf(Versioned<Show> show) {
-    boolean mayMove =
-        catalogue.read(
-            view ->
-                VersionedFeature.CELL_MOVES.isEnabledAt(view.behaviourVersion())
-                    && !ClusterDocuments.oldestFirst(view, CellDirectory.DOCUMENT).isEmpty());
-    return mayMove ? show.storedWallMillis() : show.revision();
   }
 }

@@ -114,7 +114,10 @@ public final class MailEndpoints {
   private long minMailNumber(EventMetadata metadata, String kind) {
     return kind.equals(NotificationService.CHANGED)
         ? Math.max(
-            1, eventDetails.editionOf(eventDetails.get(metadata.workspace(), metadata.key())))
+            1,
+            eventDetails
+                .documents()
+                .editionOf(eventDetails.get(metadata.workspace(), metadata.key())))
         : 1;
   }
 

@@ -89,7 +89,7 @@ public final class PaymentMethodEndpoints {
         200,
         new KeptWays(
             metadata.key(),
-            kept.revision(),
+            methods.store().editionOf(kept),
             methods.availableMethods(metadata, time.instant()),
             methods.timeZone(metadata),
             sellers.sellerOf(metadata.workspace()),

@@ -49,7 +49,7 @@ public record OrderEventDetails(
         event.key(),
         event.name(),
         event.toTicketShow(stored.record()),
-        eventDetails.editionOf(stored),
+        eventDetails.documents().editionOf(stored),
         cancellations.find(workspace, event.key()));
   }
 }
