@@ -14,6 +14,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
 
 /** One SQLite connection with cached statements. Not safe for concurrent use. */
 public final class Sql implements AutoCloseable {
@@ -42,10 +43,31 @@ public final class Sql implements AutoCloseable {
   public static Sql open(Path file, List<String> pragmas, BooleanSupplier cancelled)
       throws SQLException {
     SqliteLibrary.load(file.toAbsolutePath().resolveSibling(""));
+    // As a URI, because the driver takes a question mark in a plain path for parameters.
+    return connect(file.toUri().toString(), pragmas, cancelled);
+  }
+
+  /**
+   * Opens a database that has no file.
+   *
+   * @param folder for the native library
+   */
+  public static Sql openInMemory(Path folder, List<String> pragmas, BooleanSupplier cancelled)
+      throws SQLException {
+    SqliteLibrary.load(folder.toAbsolutePath());
+    return connect(":memory:", pragmas, cancelled);
+  }
+
+  /** The database in SQLite's file format. */
+  public byte[] serialise() throws SQLException {
+    return connection.unwrap(SQLiteConnection.class).serialize("main");
+  }
+
+  private static Sql connect(String location, List<String> pragmas, BooleanSupplier cancelled)
+      throws SQLException {
     SQLiteConfig config = new SQLiteConfig();
     config.setGetGeneratedKeys(false);
-    // As a URI, because the driver takes a question mark in a plain path for parameters.
-    Sql sql = new Sql(config.createConnection("jdbc:sqlite:" + file.toUri()), cancelled);
+    Sql sql = new Sql(config.createConnection("jdbc:sqlite:" + location), cancelled);
     try (Statement statement = sql.connection.createStatement()) {
       for (String pragma : pragmas) {
         statement.execute("PRAGMA " + pragma);

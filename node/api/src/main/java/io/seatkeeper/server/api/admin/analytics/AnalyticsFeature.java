@@ -1,12 +1,15 @@
 package io.seatkeeper.server.api.admin.analytics;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
+import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.export.TableDownload;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.inventory.wiring.CellExport;
 import io.seatkeeper.server.api.shop.payments.TillStore;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.exchange.Exchange;
@@ -32,6 +35,7 @@ public final class AnalyticsFeature extends ApiFeature {
   private static final Duration MAX_PAUSE = Duration.ofMinutes(1);
 
   private final ApiContext context;
+  private final CellExport<SnapshotRow> export;
   private final SqlSnapshot snapshot;
   private final BackgroundBudget.Share budget;
   private final Semaphore downloads = new Semaphore(1);
@@ -42,9 +46,13 @@ public final class AnalyticsFeature extends ApiFeature {
     this.snapshot =
         new SqlSnapshot(
             context.shards(), context.archive(), context.time(), eventDetails, tills, scans);
+    this.export =
+        exportsOf(context)
+            .define("snapshot", SnapshotRow.FORMAT, (workspace, _) -> snapshot.read(workspace));
     this.budget = context.background().newShare("snapshot");
     addRoutes(
         Route.read("/v1/sales.sqlite", WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .returning(200, Content.binary("application/vnd.sqlite3"))
             .handleOnLoop(this::download));
   }
@@ -56,8 +64,11 @@ public final class AnalyticsFeature extends ApiFeature {
           if (!downloads.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
             throw Problems.overloaded(RETRY_SECONDS).toException();
           }
+          // Other cells' orders must not reach this cell's disks.
+          boolean divided = context.cells().directory().isDivided();
           return SqliteDownload.start(
                   context.readModel().temporaryFolder(),
+                  divided,
                   sql -> writeSnapshot(workspace, sql),
                   downloads::release)
               .requireNoFailure();
@@ -65,10 +76,11 @@ public final class AnalyticsFeature extends ApiFeature {
         file -> TableDownload.send(exchange, "sales", file, file::cancel));
   }
 
-  private void writeSnapshot(String workspace, Sql sql) throws SQLException {
-    try (SlicedWork work = budget.beginSliced(MAX_PAUSE, () -> false)) {
+  private void writeSnapshot(String workspace, Sql sql) throws SQLException, InterruptedException {
+    try (SlicedWork work = budget.beginSliced(MAX_PAUSE, () -> false);
+        RowBatches<SnapshotRow> rows = export.open(workspace, "")) {
       sql.setCheckpoint(work::checkpoint);
-      snapshot.write(workspace, sql);
+      snapshot.write(workspace, rows, sql);
     }
   }
 }

@@ -6,7 +6,9 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.analytics.SnapshotRow.Table;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
@@ -20,6 +22,8 @@ import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -111,23 +115,34 @@ final class SqlSnapshot {
     this.scans = scans;
   }
 
-  void write(String workspace, Sql sql) throws SQLException {
+  void write(String workspace, RowBatches<SnapshotRow> rows, Sql sql) throws SQLException {
     sql.runScript(SCHEMA);
     sql.update("INSERT INTO snapshot VALUES (?, ?)", workspace, formatTime(time.millis()));
-    for (int number : eventNumbers(workspace)) {
-      EventWithOrders read = readEvent(number);
-      if (read != null) {
-        writeEvent(sql, workspace, read.event);
-        OrderMapper mapper = new OrderMapper(archive, null);
-        for (Iterator<OrderView> each = read.orders.iterator(); each.hasNext(); ) {
-          OrderView order = each.next();
-          // An order for several dates is written with its first one.
-          if (order.event() == number) {
-            writeOrder(sql, order, mapper);
-          }
-        }
+    while (rows.batches().hasNext()) {
+      for (SnapshotRow row : rows.batches().next()) {
+        row.insert(sql);
       }
     }
+  }
+
+  /** Reads this cell's rows. */
+  RowBatches<SnapshotRow> read(String workspace) {
+    return RowBatches.ofParts(
+        List.of(), eventNumbers(workspace).iterator(), number -> rowsOf(workspace, number));
+  }
+
+  private Iterator<List<SnapshotRow>> rowsOf(String workspace, int number) {
+    EventWithOrders read = readEvent(number);
+    if (read == null) {
+      return Collections.emptyIterator();
+    }
+    OrderMapper mapper = new OrderMapper(archive, null);
+    // An order for several dates is written with its first one.
+    Stream<OrderView> orders = read.orders.filter(order -> order.event() == number);
+    return Stream.concat(
+            Stream.of(eventRows(workspace, read.event)),
+            orders.map(order -> orderRows(order, mapper)))
+        .iterator();
   }
 
   private SortedSet<Integer> eventNumbers(String workspace) {
@@ -167,48 +182,56 @@ final class SqlSnapshot {
                     Event.of(event, Status.PURGED), orders.get().map(archive::latestOrderState)));
   }
 
-  private void writeEvent(Sql sql, String workspace, Event event) throws SQLException {
+  private List<SnapshotRow> eventRows(String workspace, Event event) {
+    List<SnapshotRow> rows = new ArrayList<>();
     boolean active = event.status == Status.ACTIVE;
     Show show =
         active
             ? eventDetails.get(workspace, event.key).record()
             : eventDetails.getDeleted(workspace, event.number);
     String startsAt = show.startsAt();
-    sql.update(
-        "INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        event.number,
-        event.key,
-        event.name,
-        lowerCaseName(event.status),
-        event.chart,
-        event.venue.seatCount(),
-        event.booked,
-        startsAt == null ? null : formatTime(Instant.parse(startsAt).toEpochMilli()),
-        show.timeZone(),
-        formatTime(event.createdWallMillis));
+    rows.add(
+        SnapshotRow.of(
+            event.number,
+            Table.EVENTS,
+            event.number,
+            event.key,
+            event.name,
+            lowerCaseName(event.status),
+            event.chart,
+            event.venue.seatCount(),
+            event.booked,
+            startsAt == null ? null : formatTime(Instant.parse(startsAt).toEpochMilli()),
+            show.timeZone(),
+            formatTime(event.createdWallMillis)));
     for (PhoneScans phone :
         active
             ? scans.scansOf(workspace, event.key)
             : scans.scansOfDeletedEvent(workspace, event.number)) {
       for (Scan scan : phone.scans()) {
         boolean known = scan.object() < event.venue.objectCount();
-        sql.update(
-            "INSERT INTO scans VALUES (?, ?, ?, ?, ?)",
-            event.number,
-            known ? event.venue.object(scan.object()).label() : null,
-            lowerCaseName(scan.step()),
-            phone.entrance(),
-            formatTime(TimeUnit.SECONDS.toMillis(scan.seconds())));
+        rows.add(
+            SnapshotRow.of(
+                event.number,
+                Table.SCANS,
+                event.number,
+                known ? event.venue.object(scan.object()).label() : null,
+                lowerCaseName(scan.step()),
+                phone.entrance(),
+                formatTime(TimeUnit.SECONDS.toMillis(scan.seconds()))));
       }
     }
+    return rows;
   }
 
-  private void writeOrder(Sql sql, OrderView order, OrderMapper mapper) throws SQLException {
+  private List<SnapshotRow> orderRows(OrderView order, OrderMapper mapper) {
+    List<SnapshotRow> rows = new ArrayList<>();
     boolean hasCode = ExternallyPaidOrders.hasPromoCode(order);
     String shopReference = order.annotations().note().reference();
-    long id =
-        sql.insert(
-            "INSERT INTO orders VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+    rows.add(
+        SnapshotRow.of(
+            order.event(),
+            Table.ORDERS,
             order.reference(),
             order.event(),
             OrderMapper.formatState(order.state()),
@@ -224,22 +247,24 @@ final class SqlSnapshot {
             hasCode ? order.discount() : 0,
             shopReference.isEmpty() ? null : shopReference,
             formatTime(order.openedWallMillis()),
-            formatTime(order.changedWallMillis()));
+            formatTime(order.changedWallMillis())));
     List<Line> lines = mapper.mapLines(order);
     for (int at = 0; at < lines.size(); at++) {
       Line line = lines.get(at);
-      sql.update(
-          "INSERT INTO order_lines VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-          id,
-          order.lines().get(at).event(),
-          line.label(),
-          line.section(),
-          line.categoryName(),
-          line.ticketTypeName(),
-          line.quantity(),
-          line.price(),
-          line.fee());
+      rows.add(
+          SnapshotRow.of(
+              order.event(),
+              Table.ORDER_LINES,
+              order.lines().get(at).event(),
+              line.label(),
+              line.section(),
+              line.categoryName(),
+              line.ticketTypeName(),
+              line.quantity(),
+              line.price(),
+              line.fee()));
     }
+    return rows;
   }
 
   private static String lowerCaseName(Enum<?> value) {

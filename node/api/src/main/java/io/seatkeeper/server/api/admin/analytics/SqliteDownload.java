@@ -9,14 +9,13 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.readmodel.Sql;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -42,8 +41,13 @@ final class SqliteDownload implements Download {
   /** Left to the log, which shares the disk. */
   private static final long RESERVED_DISK_BYTES = 256L << 20;
 
+  /** A database in memory is copied to the heap, which the sale needs too. */
+  private static final long MAX_MEMORY_BYTES =
+      Math.min(1L << 30, Runtime.getRuntime().maxMemory() / 8);
+
   private final Path folder;
-  private final CompletableFuture<FileChannel> written = new CompletableFuture<>();
+  private final boolean inMemory;
+  private final CompletableFuture<Database> written = new CompletableFuture<>();
   private final Runnable onEnd;
   private volatile boolean cancelled;
   private long sentBytes;
@@ -52,10 +56,14 @@ final class SqliteDownload implements Download {
   /** Fills the database. */
   @FunctionalInterface
   interface Content {
-    void write(Sql sql) throws SQLException;
+    void write(Sql sql) throws SQLException, InterruptedException;
   }
 
-  private SqliteDownload(Path folder, Runnable onEnd) {
+  /** The finished database. */
+  private record Database(InputStream bytes, long size) {}
+
+  private SqliteDownload(Path folder, boolean inMemory, Runnable onEnd) {
+    this.inMemory = inMemory;
     this.folder = folder;
     this.onEnd = onEnd;
   }
@@ -64,10 +72,11 @@ final class SqliteDownload implements Download {
    * Begins to write.
    *
    * @param folder for this download alone; what a killed node left there is deleted
+   * @param inMemory whether the content must stay off the disk
    * @param ended runs once, when the folder is free again
    */
-  static SqliteDownload start(Path folder, Content content, Runnable ended) {
-    SqliteDownload download = new SqliteDownload(folder, ended);
+  static SqliteDownload start(Path folder, boolean inMemory, Content content, Runnable ended) {
+    SqliteDownload download = new SqliteDownload(folder, inMemory, ended);
     Thread.ofPlatform().daemon().name("sql-snapshot").start(() -> download.write(content));
     return download;
   }
@@ -77,19 +86,29 @@ final class SqliteDownload implements Download {
     try {
       DurableFiles.deleteTree(folder);
       Files.createDirectories(folder);
-      long pages = (folder.toFile().getUsableSpace() - RESERVED_DISK_BYTES) / 4096;
+      long pages =
+          (inMemory ? MAX_MEMORY_BYTES : folder.toFile().getUsableSpace() - RESERVED_DISK_BYTES)
+              / 4096;
       List<String> pragmas =
           List.of(
               "page_size = 4096",
               "max_page_count = " + Math.clamp(pages, 1, Integer.MAX_VALUE),
               "journal_mode = OFF",
               "synchronous = OFF");
-      try (Sql sql = Sql.open(file, pragmas, () -> cancelled)) {
+      byte[] image;
+      try (Sql sql =
+          inMemory
+              ? Sql.openInMemory(folder, pragmas, () -> cancelled)
+              : Sql.open(file, pragmas, () -> cancelled)) {
         content.write(sql);
         sql.commit();
+        image = inMemory ? sql.serialise() : null;
       }
-      written.complete(FileChannel.open(file));
-    } catch (IOException | SQLException | RuntimeException e) {
+      long size = image == null ? Files.size(file) : image.length;
+      written.complete(
+          new Database(
+              image == null ? Files.newInputStream(file) : new ByteArrayInputStream(image), size));
+    } catch (IOException | InterruptedException | SQLException | RuntimeException e) {
       written.completeExceptionally(e);
     }
   }
@@ -110,7 +129,7 @@ final class SqliteDownload implements Download {
   }
 
   /** The file; null if it is still being written. */
-  private @Nullable FileChannel awaitFile() {
+  private @Nullable Database awaitFile() {
     try {
       return written.get(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS);
     } catch (TimeoutException _) {
@@ -120,7 +139,10 @@ final class SqliteDownload implements Download {
         LOG.warn("Could not write the SQL snapshot: {}", e.getCause().toString());
         throw Problem.of(
                 ProblemCode.UNAVAILABLE,
-                "The node cannot write the snapshot. Check the free space on its disk.")
+                inMemory
+                    ? "A snapshot of several cells must fit into an eighth of the heap, and into 1"
+                        + " GiB. Use a node with a larger heap, or export each event's orders."
+                    : "The node cannot write the snapshot. Check the free space on its disk.")
             .toException();
       }
       throw Problems.of(e).toException();
@@ -129,15 +151,18 @@ final class SqliteDownload implements Download {
 
   @Override
   public byte[] nextChunk() {
-    FileChannel file = sentBytes == 0 && !written.isDone() ? null : awaitFile();
+    Database file = sentBytes == 0 && !written.isDone() ? null : awaitFile();
     if (file == null) {
       return sentBytes < MAGIC.length ? new byte[] {MAGIC[(int) sentBytes++]} : new byte[0];
     }
     try {
-      ByteBuffer part = ByteBuffer.allocate(PART_BYTES);
-      sentBytes += Math.max(0, file.read(part, sentBytes));
+      if (sentBytes <= MAGIC.length) {
+        file.bytes.skipNBytes(sentBytes);
+      }
+      byte[] part = file.bytes.readNBytes(PART_BYTES);
+      sentBytes += part.length;
       finished = sentBytes >= file.size();
-      return Arrays.copyOf(part.array(), part.position());
+      return part;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -164,10 +189,10 @@ final class SqliteDownload implements Download {
     var _ = written.whenCompleteAsync((file, _) -> delete(file), Thread::startVirtualThread);
   }
 
-  private void delete(@Nullable FileChannel file) {
+  private void delete(@Nullable Database file) {
     try {
       if (file != null) {
-        file.close();
+        file.bytes.close();
       }
       DurableFiles.deleteTree(folder);
     } catch (IOException e) {

@@ -12,4 +12,7 @@ public interface Download {
 
   /** Returns the next chunk promptly; it may be empty. */
   byte[] nextChunk();
+
+  /** Called once when the download ends, even on failure. Must not block. */
+  default void release() {}
 }

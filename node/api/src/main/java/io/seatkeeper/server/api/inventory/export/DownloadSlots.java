@@ -9,7 +9,15 @@ import java.util.concurrent.Semaphore;
 public final class DownloadSlots {
   private static final int MAX_CONCURRENT = 4;
 
-  private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
+  private final Semaphore slots;
+
+  public DownloadSlots() {
+    this(MAX_CONCURRENT);
+  }
+
+  public DownloadSlots(int maxConcurrent) {
+    this.slots = new Semaphore(maxConcurrent);
+  }
 
   /** Prepares a download away from the loop, and streams it. Call on the loop. */
   public void send(Exchange exchange, String fileName, Callable<Download> prepare) {

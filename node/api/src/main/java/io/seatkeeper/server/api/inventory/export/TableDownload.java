@@ -2,15 +2,20 @@ package io.seatkeeper.server.api.inventory.export;
 
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.RequestAborter;
+import io.seatkeeper.server.problem.Problems;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Streams a table to the client in chunks, generated as fast as the client reads them. */
 public final class TableDownload {
+  private static final Logger LOG = LoggerFactory.getLogger(TableDownload.class);
   private static final long STALL_TIMEOUT_MILLIS = 30_000;
 
   private final Exchange exchange;
@@ -71,7 +76,18 @@ public final class TableDownload {
     timer = context.owner().setTimer(STALL_TIMEOUT_MILLIS, _ -> abort());
     if (!response.writeQueueFull()) {
       generating = true;
-      exchange.offloadUnlimited(table::nextChunk, this::writeChunk);
+      exchange.offloadUnlimited(
+          this::generateChunk, chunk -> chunk.ifPresentOrElse(this::writeChunk, this::abort));
+    }
+  }
+
+  /** Empty on failure. It is too late for an error response. */
+  private Optional<byte[]> generateChunk() {
+    try {
+      return Optional.of(table.nextChunk());
+    } catch (RuntimeException e) {
+      LOG.info("Aborted a download: {}", Problems.of(e).detail());
+      return Optional.empty();
     }
   }
 
@@ -101,6 +117,7 @@ public final class TableDownload {
     if (!ended) {
       ended = true;
       context.owner().cancelTimer(timer);
+      table.release();
       onEnd.run();
     }
   }

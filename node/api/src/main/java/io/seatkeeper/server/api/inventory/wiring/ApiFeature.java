@@ -48,6 +48,15 @@ public abstract class ApiFeature implements AutoCloseable {
     closeActions.add(end);
   }
 
+  protected static CellExport.Factory exportsOf(ApiContext context) {
+    return new CellExport.Factory(
+        context.cells(),
+        context.shards(),
+        context.dispatcher(),
+        context.background(),
+        context.time());
+  }
+
   public final List<Route> routes() {
     return List.copyOf(routes);
   }

@@ -47,7 +47,7 @@ public final class CheckoutFeature extends ApiFeature {
         new CheckoutEndpoints(
                 context.catalogue(), context.events(), context.time(), checkoutSettings)
             .routes());
-    addRoutes(new ConsentEndpoints(consents).routes());
+    addRoutes(new ConsentEndpoints(consents, exportsOf(context)).routes());
     addRoutes(
         new AttendeeEndpoints(
                 context.personalData(),

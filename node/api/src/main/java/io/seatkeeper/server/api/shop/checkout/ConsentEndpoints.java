@@ -1,14 +1,17 @@
 package io.seatkeeper.server.api.shop.checkout;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.export.DownloadSlots;
-import io.seatkeeper.server.api.inventory.export.StreamedRows;
+import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.XlsxTable;
+import io.seatkeeper.server.api.inventory.wiring.CellExport;
+import io.seatkeeper.server.api.shop.checkout.MarketingConsents.Consent;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
@@ -18,26 +21,42 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotte
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Person;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 
 /** Endpoints that export and withdraw marketing consents. */
 final class ConsentEndpoints {
   private static final String PATH = "/v1/marketing-consents";
 
   private final MarketingConsents consents;
+  private final CellExport<Consent> export;
   private final DownloadSlots downloads = new DownloadSlots();
 
-  ConsentEndpoints(MarketingConsents consents) {
+  ConsentEndpoints(MarketingConsents consents, CellExport.Factory exports) {
     this.consents = consents;
+    this.export =
+        exports.define(
+            "consents",
+            CellExport.RowFormat.json(Consent.class, Comparator.comparing(Consent::order)),
+            (workspace, _) ->
+                new RowBatches<>(
+                    List.of(),
+                    consents
+                        .listConfirmed(workspace)
+                        .gather(Gatherers.windowFixed(RowBatches.BATCH_SIZE))
+                        .iterator()));
   }
 
   List<Route> routes() {
     return List.of(
         Route.get(PATH + ".csv", WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .returning(200, Content.CSV)
             .handleOnLoop(exchange -> export(exchange, CsvTable::new)),
         Route.get(PATH + ".xlsx", WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .returning(200, Content.XLSX)
             .handleOnLoop(
                 exchange -> export(exchange, () -> new XlsxTable("Consents", ZoneId.of("UTC")))),
@@ -63,19 +82,20 @@ final class ConsentEndpoints {
               "event",
               "order",
               "wording");
-          return new StreamedRows<>(
-              table,
-              consents.listConfirmed(exchange.credential().workspace()).iterator(),
-              consent ->
-                  table
-                      .cell(consent.mail())
-                      .cell(consent.name())
-                      .cell(consent.language())
-                      .timeCell(Instant.parse(consent.givenAt()).toEpochMilli())
-                      .cell(consent.event())
-                      .cell(consent.order())
-                      .cell(consent.wording())
-                      .endRow());
+          return export
+              .open(exchange.credential().workspace(), "")
+              .toDownload(
+                  table,
+                  consent ->
+                      table
+                          .cell(consent.mail())
+                          .cell(consent.name())
+                          .cell(consent.language())
+                          .timeCell(Instant.parse(consent.givenAt()).toEpochMilli())
+                          .cell(consent.event())
+                          .cell(consent.order())
+                          .cell(consent.wording())
+                          .endRow());
         });
   }
 

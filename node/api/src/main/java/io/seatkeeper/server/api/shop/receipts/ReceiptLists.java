@@ -2,16 +2,19 @@ package io.seatkeeper.server.api.shop.receipts;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.LOCAL;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.export.CsvTable;
-import io.seatkeeper.server.api.inventory.export.TableDownload;
+import io.seatkeeper.server.api.inventory.export.DownloadSlots;
+import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.XlsxTable;
-import io.seatkeeper.server.api.shop.receipts.ReceiptRows.Source;
+import io.seatkeeper.server.api.inventory.wiring.CellExport;
+import io.seatkeeper.server.api.shop.receipts.ReceiptRows.Row;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problems;
@@ -20,7 +23,6 @@ import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -32,70 +34,75 @@ public final class ReceiptLists {
   private static final int MAX_DOWNLOADS = 2;
 
   private final PaidOrders paidOrders;
-  private final ReceiptService service;
-  private final Function<OrderView, String> paidBy;
-  private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
+  private final ReceiptRows receipts;
+  private final CellExport<Row> export;
+  private final DownloadSlots downloads = new DownloadSlots(MAX_DOWNLOADS);
 
   /**
    * @param paidBy names an order's payment method as the settlement does
    */
   public ReceiptLists(
-      PaidOrders paidOrders, ReceiptService service, Function<OrderView, String> paidBy) {
+      PaidOrders paidOrders,
+      ReceiptService service,
+      Function<OrderView, String> paidBy,
+      CellExport.Factory exports) {
     this.paidOrders = paidOrders;
-    this.service = service;
-    this.paidBy = paidBy;
+    this.receipts = new ReceiptRows(service, paidBy);
+    this.export = exports.define("receipts", ReceiptRows.FORMAT, this::readWorkspace);
   }
 
   public List<Route> routes() {
     Supplier<TableExport> csv = CsvTable::new;
     Supplier<TableExport> sheet = () -> new XlsxTable("Receipts", ZoneOffset.UTC);
-    Function<Exchange, List<Source>> one =
-        each -> paidOrders.sourcesForEvent(each.param("event"), each.credential());
-    Function<Exchange, List<Source>> all =
-        each ->
-            parseMonth(each).isEmpty()
-                ? paidOrders.sourcesForWorkspace(each.credential().workspace())
-                : paidOrders.sourcesForMonth(
-                    each.credential().workspace(), YearMonth.parse(parseMonth(each)));
     String ofEvent = "/v1/events/{event}/receipts";
     return List.of(
         Route.read(ofEvent + ".csv", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.CSV)
-            .handleOnLoop(each -> exportTable(each, csv, one)),
+            .handleOnLoop(each -> exportTable(each, csv)),
         Route.read(ofEvent + ".xlsx", EVENT, SECRET)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.XLSX)
-            .handleOnLoop(each -> exportTable(each, sheet, one)),
+            .handleOnLoop(each -> exportTable(each, sheet)),
         Route.read("/v1/receipts.csv", WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.CSV)
-            .handleOnLoop(each -> exportTable(each, csv, all)),
+            .handleOnLoop(each -> exportTable(each, csv)),
         Route.read("/v1/receipts.xlsx", WORKSPACE, SECRET)
+            .routedTo(LOCAL)
             .allowing(READER, BOX_OFFICE)
             .query(MONTH)
             .returning(200, Content.XLSX)
-            .handleOnLoop(each -> exportTable(each, sheet, all)));
+            .handleOnLoop(each -> exportTable(each, sheet)));
   }
 
-  private void exportTable(
-      Exchange exchange, Supplier<TableExport> format, Function<Exchange, List<Source>> sources) {
-    exchange.offload(
-        () -> {
-          String month = parseMonth(exchange);
-          List<Source> wanted = sources.apply(exchange);
-          String workspace = exchange.credential().workspace();
-          ReceiptRows rows =
-              new ReceiptRows(workspace, wanted, service, month, paidBy, format.get());
-          if (!downloads.tryAcquire()) {
-            throw Problems.overloaded(2).toException();
-          }
-          return rows;
-        },
-        rows -> TableDownload.send(exchange, fileName(exchange), rows, downloads::release));
+  private void exportTable(Exchange exchange, Supplier<TableExport> format) {
+    String month = parseMonth(exchange);
+    String workspace = exchange.credential().workspace();
+    String event = exchange.paramOr("event", "");
+    downloads.send(
+        exchange,
+        "receipts" + (event.isEmpty() ? "" : "-" + event) + (month.isEmpty() ? "" : "-" + month),
+        () ->
+            ReceiptRows.toDownload(
+                event.isEmpty()
+                    ? export.open(workspace, month)
+                    : receipts.read(
+                        workspace, paidOrders.sourcesForEvent(event, exchange.credential()), month),
+                format.get()));
+  }
+
+  private RowBatches<Row> readWorkspace(String workspace, String month) {
+    return receipts.read(
+        workspace,
+        month.isEmpty()
+            ? paidOrders.sourcesForWorkspace(workspace)
+            : paidOrders.sourcesForMonth(workspace, YearMonth.parse(month)),
+        month);
   }
 
   private static String parseMonth(Exchange exchange) {
@@ -104,12 +111,5 @@ public final class ReceiptLists {
       throw Problems.invalidQuery(MONTH, "Specify the month as year and month, such as 2027-03.");
     }
     return month;
-  }
-
-  private static String fileName(Exchange exchange) {
-    boolean all = exchange.request().path().startsWith("/v1/receipts");
-    return "receipts"
-        + (all ? "" : "-" + exchange.param("event"))
-        + (parseMonth(exchange).isEmpty() ? "" : "-" + parseMonth(exchange));
   }
 }

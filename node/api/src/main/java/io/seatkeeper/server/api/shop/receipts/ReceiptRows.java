@@ -1,15 +1,17 @@
 package io.seatkeeper.server.api.shop.receipts;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.export.Download;
+import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.export.TableExport;
-import io.seatkeeper.server.api.inventory.export.TableRows;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.wiring.CellExport;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptTax;
 import java.math.BigDecimal;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -27,24 +29,16 @@ import org.jspecify.annotations.Nullable;
  * Receipts as a table for bookkeeping: one row each, by event and then by number. Each tax rate has
  * two columns, so columns can be summed.
  */
-final class ReceiptRows implements TableRows {
-  private static final int ORDERS_PER_CHUNK = 100;
+record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
+  static final CellExport.RowFormat<Row> FORMAT =
+      CellExport.RowFormat.json(
+          Row.class,
+          Comparator.comparing((Row row) -> !row.deleted).thenComparingInt(Row::eventNumber));
+
   private static final Comparator<OrderView> BY_NUMBER =
       Comparator.comparingInt(OrderView::receipt)
           .thenComparingLong(OrderView::openedWallMillis)
           .thenComparing(OrderView::reference);
-
-  private final String workspace;
-  private final Iterator<Source> sources;
-  private final ReceiptService service;
-  private final String month;
-  private final Function<OrderView, String> paidBy;
-  private final SortedSet<BigDecimal> rates;
-  private final TableExport table;
-  private @Nullable ReceiptBuilder builder;
-  private Iterator<OrderView> orders = Collections.emptyIterator();
-  private Map<String, List<OrderRevision>> revisions = Map.of();
-  private boolean finished;
 
   /**
    * An event whose receipts are exported.
@@ -58,67 +52,38 @@ final class ReceiptRows implements TableRows {
       Set<Integer> otherDates,
       Supplier<Stream<OrderView>> orders) {}
 
+  @Json
+  record Row(
+      boolean deleted,
+      int eventNumber,
+      String number,
+      String corrects,
+      String date,
+      String order,
+      String event,
+      String currency,
+      long net,
+      long tax,
+      long total,
+      List<ReceiptTax> taxes,
+      String paidBy) {}
+
   /**
+   * Reads this cell's receipts. The columns are their tax rates.
+   *
    * @param month the prefix of the receipts' dates; empty for all
    */
-  ReceiptRows(
-      String workspace,
-      List<Source> sources,
-      ReceiptService service,
-      String month,
-      Function<OrderView, String> paidBy,
-      TableExport table) {
-    this.workspace = workspace;
-    this.sources = sources.iterator();
-    this.service = service;
-    this.month = month;
-    this.paidBy = paidBy;
-    this.rates = new TreeSet<>(Comparator.reverseOrder());
-
+  RowBatches<Row> read(String workspace, List<Source> sources, String month) {
     Set<Integer> events = new TreeSet<>();
     sources.forEach(source -> events.add(source.event));
     sources.forEach(source -> events.addAll(source.otherDates));
-    rates.addAll(service.taxRates(workspace, events));
-    Stream<String> first =
-        Stream.of(
-            "number", "corrects", "date", "order", "event", "currency", "net", "tax", "total");
-    Stream<String> ofRates =
-        rates.stream()
-            .map(BigDecimal::toPlainString)
-            .flatMap(rate -> Stream.of("net " + rate + " %", "tax " + rate + " %"));
-    this.table =
-        table.headerRow(
-            Stream.of(first, ofRates, Stream.of("paid by"))
-                .flatMap(names -> names)
-                .toArray(String[]::new));
+    return RowBatches.ofParts(
+        service.taxRates(workspace, events).stream().map(BigDecimal::toPlainString).toList(),
+        sources.iterator(),
+        source -> readEvent(workspace, source, month));
   }
 
-  @Override
-  public TableExport format() {
-    return table;
-  }
-
-  @Override
-  public boolean isFinished() {
-    return finished;
-  }
-
-  @Override
-  public byte[] nextChunk() {
-    for (int count = 0; count < ORDERS_PER_CHUNK; count++) {
-      if (orders.hasNext()) {
-        writeOrder(orders.next());
-      } else if (sources.hasNext()) {
-        openSource(sources.next());
-      } else {
-        finished = true;
-        return table.finish();
-      }
-    }
-    return table.drainBytes();
-  }
-
-  private void openSource(Source source) {
+  private Iterator<List<Row>> readEvent(String workspace, Source source, String month) {
     List<OrderView> paid =
         source
             .orders
@@ -126,40 +91,75 @@ final class ReceiptRows implements TableRows {
             .filter(order -> order.event() == source.event && !order.isFree())
             .sorted(BY_NUMBER)
             .toList();
-    builder = service.newBuilder(workspace, source.home);
-    revisions = service.orderHistory().revisionsOf(paid);
-    orders = paid.iterator();
+    ReceiptBuilder builder = service.newBuilder(workspace, source.home);
+    Map<String, List<OrderRevision>> revisions = service.orderHistory().revisionsOf(paid);
+    return paid.stream()
+        .map(
+            order ->
+                builder
+                    .buildReceipts(order, revisions.getOrDefault(order.reference(), List.of()))
+                    .stream()
+                    .filter(receipt -> receipt.date().startsWith(month))
+                    .map(receipt -> toRow(source, builder, order, receipt))
+                    .toList())
+        .iterator();
   }
 
-  private void writeOrder(OrderView order) {
-    ReceiptBuilder its = Objects.requireNonNull(builder);
-    List<OrderRevision> past = revisions.getOrDefault(order.reference(), List.of());
-    for (Receipt receipt : its.buildReceipts(order, past)) {
-      if (receipt.date().startsWith(month)) {
-        writeRow(order, its.eventDetails(order.event()).key(), receipt);
-      }
-    }
+  private Row toRow(Source source, ReceiptBuilder builder, OrderView order, Receipt receipt) {
+    return new Row(
+        source.home == null,
+        source.event,
+        receipt.number(),
+        Objects.requireNonNullElse(receipt.corrects(), ""),
+        receipt.date(),
+        order.reference(),
+        builder.eventDetails(order.event()).key(),
+        order.currency(),
+        receipt.net(),
+        receipt.tax(),
+        receipt.total(),
+        Objects.requireNonNullElse(receipt.taxes(), List.of()),
+        paidBy.apply(order));
   }
 
-  private void writeRow(OrderView order, String event, Receipt receipt) {
-    int digits = PriceBodies.currencyDecimals(order.currency());
+  static Download toDownload(RowBatches<Row> rows, TableExport table) {
+    SortedSet<BigDecimal> rates = new TreeSet<>(Comparator.reverseOrder());
+    rows.columns().forEach(rate -> rates.add(new BigDecimal(rate)));
+    Stream<String> first =
+        Stream.of(
+            "number", "corrects", "date", "order", "event", "currency", "net", "tax", "total");
+    Stream<String> ofRates =
+        rates.stream()
+            .map(BigDecimal::toPlainString)
+            .flatMap(rate -> Stream.of("net " + rate + " %", "tax " + rate + " %"));
+
+    table.headerRow(
+        Stream.of(first, ofRates, Stream.of("paid by"))
+            .flatMap(names -> names)
+            .toArray(String[]::new));
+    return rows.toDownload(table, row -> writeRow(table, rates, row));
+  }
+
+  private static void writeRow(TableExport table, SortedSet<BigDecimal> rates, Row row) {
+    int digits = PriceBodies.currencyDecimals(row.currency);
     table
-        .cell(receipt.number())
-        .cell(Objects.requireNonNullElse(receipt.corrects(), ""))
-        .cell(receipt.date())
-        .cell(order.reference())
-        .cell(event)
-        .cell(order.currency())
-        .amountCell(receipt.net(), digits)
-        .amountCell(receipt.tax(), digits)
-        .amountCell(receipt.total(), digits);
-    List<ReceiptTax> taxes = Objects.requireNonNullElse(receipt.taxes(), List.of());
+        .cell(row.number)
+        .cell(row.corrects)
+        .cell(row.date)
+        .cell(row.order)
+        .cell(row.event)
+        .cell(row.currency)
+        .amountCell(row.net, digits)
+        .amountCell(row.tax, digits)
+        .amountCell(row.total, digits);
     for (BigDecimal rate : rates) {
       List<ReceiptTax> its =
-          taxes.stream().filter(tax -> new BigDecimal(tax.percent()).compareTo(rate) == 0).toList();
+          row.taxes.stream()
+              .filter(tax -> new BigDecimal(tax.percent()).compareTo(rate) == 0)
+              .toList();
       table.amountCell(its.stream().mapToLong(ReceiptTax::net).sum(), digits);
       table.amountCell(its.stream().mapToLong(ReceiptTax::tax).sum(), digits);
     }
-    table.cell(paidBy.apply(order)).endRow();
+    table.cell(row.paidBy).endRow();
   }
 }

@@ -19,7 +19,9 @@ public final class SettlementsFeature extends ApiFeature {
       ReceiptService receipts,
       PaidOrders paidOrders,
       TillStore tills) {
-    addRoutes(new ReceiptLists(paidOrders, receipts, tills::paymentMethodOf).routes());
+    addRoutes(
+        new ReceiptLists(paidOrders, receipts, tills::paymentMethodOf, exportsOf(context))
+            .routes());
     addRoutes(new SettlementEndpoints(paidOrders, tills, profiles, texts).routes());
     addRoutes(List.of(new DailySalesEndpoint(context.events()).route()));
   }

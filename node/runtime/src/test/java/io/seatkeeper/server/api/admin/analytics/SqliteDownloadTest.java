@@ -21,6 +21,7 @@ class SqliteDownloadTest {
     SqliteDownload download =
         SqliteDownload.start(
             folder,
+            false,
             sql -> {
               responseBegun.acquireUninterruptibly();
               sql.update("CREATE TABLE filler AS SELECT randomblob(600000) AS bytes");
