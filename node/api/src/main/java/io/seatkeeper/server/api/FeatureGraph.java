@@ -237,7 +237,8 @@ final class FeatureGraph {
                 tickets.resalePolicy(),
                 payments.tills(),
                 StoredData.KINDS,
-                cells.homeAssigner()));
+                cells.homeAssigner(),
+                charts.chartUpdater()));
     register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
     register(
         new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));
@@ -247,7 +248,10 @@ final class FeatureGraph {
             charts.charts(),
             charts.drawings(),
             charts.chartDetails(),
-            events.deletedDocuments()));
+            events.deletedDocuments(),
+            charts.chartUpdater(),
+            cells.homeAssigner(),
+            cells.replicator()));
     setup =
         register(
             new SetupFeature(
@@ -262,7 +266,8 @@ final class FeatureGraph {
                 keys,
                 fileSettings,
                 changes::copyWebhooksToLive,
-                StoredData.KINDS));
+                StoredData.KINDS,
+                cells.replicator()));
     register(
         new RestoreFeature(
             context, orders.orders(), mails.notifications(), mails.abandonedMails()));

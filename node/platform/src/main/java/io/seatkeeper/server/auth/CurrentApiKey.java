@@ -63,4 +63,11 @@ public final class CurrentApiKey {
       ScopedValue.where(CURRENT, name).run(work);
     }
   }
+
+  /** Attributes work to a key that another cell has authenticated. */
+  public static <T> T callOnBehalfOf(
+      String name, ScopedValue.CallableOp<T, InterruptedException> work)
+      throws InterruptedException {
+    return ScopedValue.where(CURRENT, name).call(work);
+  }
 }

@@ -34,7 +34,6 @@ import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
@@ -79,7 +78,7 @@ public final class EventEndpoints {
       DocumentStore<AskedOfBuyers> requiredDetails,
       EventDetailsStore eventDetails,
       EventCancellationStore cancellations,
-      Cells cells,
+      EventChartUpdater updater,
       HomeAssigner homeAssigner) {
     this.homeAssigner = homeAssigner;
     this.shards = shards;
@@ -92,7 +91,7 @@ public final class EventEndpoints {
     this.eventDetails = eventDetails;
     this.cancellations = cancellations;
     this.assigner = new EventShardAssigner(shards, events, dispatcher, setups);
-    this.updater = new EventChartUpdater(shards, dispatcher, setups, cells);
+    this.updater = updater;
   }
 
   public List<Route> routes() {

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.events;
 
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.admin.cells.HomeAssigner;
+import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
@@ -50,7 +51,8 @@ public final class EventsFeature extends ApiFeature {
       ResalePolicy resale,
       TillStore tills,
       DataKinds kinds,
-      HomeAssigner homeAssigner) {
+      HomeAssigner homeAssigner,
+      EventChartUpdater chartUpdater) {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
     CommandDispatcher dispatcher = context.dispatcher();
@@ -69,7 +71,7 @@ public final class EventsFeature extends ApiFeature {
             requiredDetails,
             eventDetails,
             cancellations,
-            context.cells(),
+            chartUpdater,
             homeAssigner);
     addRoutes(endpoints.routes());
     addRoutes(
@@ -111,7 +113,8 @@ public final class EventsFeature extends ApiFeature {
     addRoutes(
         new RebookingOptions(shards, orders, eventDetails, cancellations, context.time()).route());
     addRoutes(
-        new UnusedChartVersionsEndpoint(context.shards(), context.dispatcher(), wordingArchive)
+        new UnusedChartVersionsEndpoint(
+                context.shards(), context.dispatcher(), wordingArchive, context.cells())
             .route());
     addRoutes(new ReportEndpoint(context.archive()).routes());
     addRoutes(new AuditEndpoint(events, shards).routes());

@@ -1,9 +1,11 @@
 package io.seatkeeper.server.api.admin.events;
 
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command.RemoveChartVersion;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -14,6 +16,9 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -31,16 +36,39 @@ final class UnusedChartVersionsEndpoint {
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
   private final ReceiptWordingArchive wordingArchive;
+  private final CellCall<Chart, Versions> findUsed;
+  private final CellCall<Removal, Empty> removeCopies;
+
+  @Json
+  record Chart(String workspace, String key) {}
+
+  @Json
+  record Versions(Set<Integer> numbers) {}
+
+  @Json
+  record Removal(Chart chart, int newest, Set<Integer> used) {}
 
   UnusedChartVersionsEndpoint(
-      ShardRouter shards, CommandDispatcher dispatcher, ReceiptWordingArchive wordingArchive) {
+      ShardRouter shards,
+      CommandDispatcher dispatcher,
+      ReceiptWordingArchive wordingArchive,
+      Cells cells) {
     this.shards = shards;
     this.dispatcher = dispatcher;
     this.wordingArchive = wordingArchive;
+    this.findUsed =
+        cells.define(
+            "used-chart-versions",
+            Chart.class,
+            Versions.class,
+            chart -> new Versions(usedVersions(chart.workspace, chart.key)));
+    this.removeCopies =
+        cells.define("remove-chart-versions", Removal.class, Empty.class, this::removeCopies);
   }
 
   Route route() {
     return Route.delete("/v1/charts/{chart}/unused-versions", WORKSPACE, SECRET)
+        .routedTo(PRIMARY)
         .returning(204)
         .handle(this::delete);
   }
@@ -48,22 +76,44 @@ final class UnusedChartVersionsEndpoint {
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
     String workspace = exchange.credential().workspace();
     String chart = exchange.param("chart");
-    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
     ChartView newest = shards.catalogue().read(view -> view.chart(workspace, chart));
     if (newest == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
     }
-    Set<Integer> used = usedVersions(workspace, chart);
-    // Each shard of events has its own copies. The catalogue comes last, as their source.
-    for (Shard shard : shards.shards().reversed()) {
-      for (ChartView version : shard.read(view -> view.chartVersions(workspace, chart))) {
-        if (version.version() < newest.version() && !used.contains(version.version())) {
-          remove(shard, new RemoveChartVersion(workspace, chart, version.version()));
-        }
-      }
-    }
+    Removal removal = plan(newest);
+    var _ = removeCopies.onAll(removal);
+    // The originals come last. Another cell may have begun to use one meanwhile.
+    removeFrom(shards.catalogue(), shards.cells().isDivided() ? plan(newest) : removal);
     return CommandDispatcher.withCausalToken(
         ApiResponse.empty(204), shards.catalogue().status().token());
+  }
+
+  /** Fails unless every cell responds. */
+  private Removal plan(ChartView newest) throws InterruptedException {
+    Chart chart = new Chart(newest.workspace(), newest.chart());
+    Set<Integer> used = new HashSet<>();
+    findUsed.onAll(chart).forEach(versions -> used.addAll(versions.numbers));
+    return new Removal(chart, newest.version(), used);
+  }
+
+  /** Each shard has its own copies of the primary catalogue's versions. */
+  private Empty removeCopies(Removal removal) throws InterruptedException {
+    for (Shard shard : shards.shards().reversed()) {
+      if (!shards.cells().isPrimary() || !shard.equals(shards.catalogue())) {
+        removeFrom(shard, removal);
+      }
+    }
+    return new Empty();
+  }
+
+  private void removeFrom(Shard shard, Removal removal) throws InterruptedException {
+    Chart chart = removal.chart;
+    for (ChartView version : shard.read(view -> view.chartVersions(chart.workspace, chart.key))) {
+      if (version.version() < removal.newest && !removal.used.contains(version.version())) {
+        remove(shard, new RemoveChartVersion(chart.workspace, chart.key, version.version()));
+      }
+    }
   }
 
   /**
@@ -71,6 +121,7 @@ final class UnusedChartVersionsEndpoint {
    * another.
    */
   private Set<Integer> usedVersions(String workspace, String chart) {
+    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP);
     Set<Integer> used = new HashSet<>();
     for (Shard shard : shards.eventShards()) {
       used.addAll(

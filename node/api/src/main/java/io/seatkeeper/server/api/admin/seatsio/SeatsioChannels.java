@@ -28,9 +28,11 @@ final class SeatsioChannels {
   private static final int MAX_CHANNELS = 1000;
 
   private final SeatsioEvents events;
+  private final SeatsioHomes homes;
   private final SeatsioConfigStore configs;
 
-  SeatsioChannels(SeatsioEvents events, SeatsioConfigStore configs) {
+  SeatsioChannels(SeatsioEvents events, SeatsioConfigStore configs, SeatsioHomes homes) {
+    this.homes = homes;
     this.events = events;
     this.configs = configs;
   }
@@ -65,7 +67,7 @@ final class SeatsioChannels {
   }
 
   private Route route(HttpMethod method, String path, EditParser call) {
-    return SeatsioRequest.route(
+    return homes.route(
         method,
         PATH + path,
         exchange -> {

@@ -2,22 +2,28 @@ package io.seatkeeper.server.api.admin.seatsio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents.EventSummary;
+import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
+import io.seatkeeper.server.api.admin.seatsio.SeatsioEventList.EventSummary;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.ChartEndpoints;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
 import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
@@ -25,9 +31,11 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
 /**
@@ -36,37 +44,67 @@ import java.util.concurrent.ExecutionException;
  */
 final class SeatsioCharts {
   private final Shard catalogue;
+  private final GlobalDataReplicator replicator;
+  private final SeatsioEventList eventList;
+  private final SeatsioHomes homes;
   private final SeatsioEvents events;
   private final ChartEndpoints chartEndpoints;
   private final DraftDrawingStore drawings;
   private final ChartDetailsStore chartDetails;
   private final SeatsioConfigStore configs;
   private final EventChartUpdater eventChartUpdater;
+  private final CommandDispatcher dispatcher;
+  private final Cells cells;
+  private final CellCall<Update, Empty> update;
+
+  /**
+   * Switches an event to the newest version of its chart.
+   *
+   * @param published the version that its cell must have copied
+   * @param key the fields of the command's {@link RequestKey}
+   * @param caller the name of the API key, for the audit log
+   */
+  @Json
+  record Update(EventSummary event, int published, List<Long> key, String caller) {}
 
   SeatsioCharts(
       ShardRouter shards,
-      SetupListener setups,
+      EventChartUpdater eventChartUpdater,
       CommandDispatcher dispatcher,
       SeatsioEvents events,
       SeatsioConfigStore configs,
       ChartEndpoints chartEndpoints,
       DraftDrawingStore drawings,
       ChartDetailsStore chartDetails,
-      Cells cells) {
+      Cells cells,
+      SeatsioHomes homes,
+      SeatsioEventList eventList,
+      GlobalDataReplicator replicator) {
+    this.replicator = replicator;
+    this.eventList = eventList;
+    this.homes = homes;
     this.events = events;
     this.configs = configs;
     this.chartEndpoints = chartEndpoints;
     this.drawings = drawings;
     this.chartDetails = chartDetails;
     this.catalogue = shards.catalogue();
-    this.eventChartUpdater = new EventChartUpdater(shards, dispatcher, setups, cells);
+    this.eventChartUpdater = eventChartUpdater;
+    this.dispatcher = dispatcher;
+    this.cells = cells;
+    this.update =
+        cells.define(
+            "seatsio-update-chart",
+            Update.class,
+            Empty.class,
+            request -> CurrentApiKey.callOnBehalfOf(request.caller, () -> updateLocal(request)));
   }
 
   List<Route> routes() {
     return List.of(
-        SeatsioRequest.route(HttpMethod.GET, "charts", this::list),
-        SeatsioRequest.route(HttpMethod.GET, "charts/{chart}", this::read),
-        SeatsioRequest.route(
+        homes.route(HttpMethod.GET, "charts", this::list),
+        homes.route(HttpMethod.GET, "charts/{chart}", this::read),
+        homes.route(
             HttpMethod.GET,
             "charts/{chart}/categories",
             exchange ->
@@ -74,10 +112,12 @@ final class SeatsioCharts {
                     JsonObject.of(
                         "categories",
                         SeatsioEvents.categoriesToJson(find(exchange).venue().categories())))),
+        homes.route(HttpMethod.GET, "charts/{chart}/version/published", this::readPublishedVersion),
         SeatsioRequest.route(
-            HttpMethod.GET, "charts/{chart}/version/published", this::readPublishedVersion),
-        SeatsioRequest.route(
-            HttpMethod.POST, "charts/{chart}/version/draft/actions/publish", this::publish));
+            HttpMethod.POST,
+            "charts/{chart}/version/draft/actions/publish",
+            CellRouting.Fixed.PRIMARY,
+            this::publish));
   }
 
   ChartView find(Exchange exchange) {
@@ -90,9 +130,9 @@ final class SeatsioCharts {
     return chart;
   }
 
-  private ApiResponse list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) throws InterruptedException {
     String workspace = exchange.credential().workspace();
-    List<EventSummary> all = events.all(workspace);
+    List<EventSummary> all = eventList.all(workspace);
     String filter =
         String.join("", SeatsioRequest.queryValues(exchange, "filter")).toLowerCase(Locale.ROOT);
     // No chart has a tag here.
@@ -108,11 +148,17 @@ final class SeatsioCharts {
         exchange,
         charts,
         this::id,
-        chart ->
-            addExpandedFields(
-                toJson(exchange, chart, all),
-                chart,
-                SeatsioRequest.queryValues(exchange, "expand")));
+        page -> {
+          List<JsonObject> items = new ArrayList<>();
+          for (ChartView chart : page) {
+            items.add(
+                addExpandedFields(
+                    toJson(exchange, chart, all),
+                    chart,
+                    SeatsioRequest.queryValues(exchange, "expand")));
+          }
+          return items;
+        });
   }
 
   /** A chart that an earlier release stored has no id: a constant one follows from its key. */
@@ -125,9 +171,9 @@ final class SeatsioCharts {
     return (Integer.toUnsignedLong(ByteBuffer.wrap(hash).getInt()) >>> 1) | 1;
   }
 
-  private ApiResponse read(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) throws InterruptedException {
     ChartView chart = find(exchange);
-    JsonObject document = toJson(exchange, chart, events.all(chart.workspace()));
+    JsonObject document = toJson(exchange, chart, eventList.all(chart.workspace()));
     return SeatsioRequest.jsonResponse(
         addExpandedFields(
             document,
@@ -156,7 +202,8 @@ final class SeatsioCharts {
     return document;
   }
 
-  private JsonObject toJson(Exchange exchange, ChartView chart, List<EventSummary> all) {
+  private JsonObject toJson(Exchange exchange, ChartView chart, List<EventSummary> all)
+      throws InterruptedException {
     List<EventSummary> its =
         all.stream().filter(event -> event.chart().equals(chart.chart())).toList();
     JsonObject document =
@@ -176,11 +223,10 @@ final class SeatsioCharts {
     if (SeatsioRequest.queryValues(exchange, "expand").contains("events")) {
       document.put(
           "events",
-          its.stream()
-              .limit(SeatsioPagination.queryNumber(exchange, "eventsLimit", Long.MAX_VALUE))
-              .map(events::find)
-              .map(events::toJson)
-              .toList());
+          eventList.toJson(
+              its.stream()
+                  .limit(SeatsioPagination.queryNumber(exchange, "eventsLimit", Long.MAX_VALUE))
+                  .toList()));
     }
     return document;
   }
@@ -209,20 +255,54 @@ final class SeatsioCharts {
   /** In Seats.io, events follow the published version of their chart. */
   private ApiResponse publish(Exchange exchange) throws InterruptedException, ExecutionException {
     ChartView chart = find(exchange);
+    boolean divided = cells.directory().isDivided();
+    if (divided) {
+      // Keeps the draft while a cell is missing.
+      var _ = eventList.all(chart.workspace());
+    }
     if (!chartEndpoints.publishDraft(exchange, chart.chart(), drawings)) {
       throw SeatsioRequest.rejection(
           "The chart has no draft. Draw one in the box office, or save one with PUT"
               + " /v1/charts/{chart}/drawing.");
     }
-    for (EventSummary event : events.all(chart.workspace())) {
+    if (divided) {
+      replicator.awaitPropagationSince(Map.of());
+    }
+    int published = find(exchange).version();
+    for (EventSummary event : eventList.all(chart.workspace())) {
       // Archived events are over, and keep the chart that they were sold with.
       if (event.chart().equals(chart.chart()) && !event.archived()) {
-        EventMetadata metadata = events.find(event);
-        eventChartUpdater.switchVersion(
-            exchange.keys().requestKey(metadata.group(), null, metadata.number()), metadata, 0);
-        var _ = configs.edit(events.find(event), SeatsioForSale::reapply);
+        RequestKey key =
+            exchange.keys().requestKey(EventDirectory.groupOf(event.key()), null, event.number());
+        Update request =
+            new Update(
+                event,
+                published,
+                List.of(key.identityHigh(), key.identityLow(), key.digestHigh(), key.digestLow()),
+                CurrentApiKey.name());
+        // The event may have changed its cell since it was listed.
+        var _ = dispatcher.retryWhileMoving(() -> update.onAll(request));
       }
     }
     return ApiResponse.empty(204);
+  }
+
+  private Empty updateLocal(Update request) throws InterruptedException {
+    EventSummary event = request.event;
+    if (homes.isLocal(event.workspace(), event.key())) {
+      if (catalogue.read(
+          view -> view.chart(event.workspace(), event.chart(), request.published) == null)) {
+        throw EventDirectory.notCaughtUp();
+      }
+      List<Long> key = request.key;
+      eventChartUpdater.switchVersion(
+          new RequestKey(key.get(0), key.get(1), key.get(2), key.get(3)),
+          events.findByNativeKey(event.workspace(), event.key()),
+          0);
+      var _ =
+          configs.edit(
+              events.findByNativeKey(event.workspace(), event.key()), SeatsioForSale::reapply);
+    }
+    return new Empty();
   }
 }

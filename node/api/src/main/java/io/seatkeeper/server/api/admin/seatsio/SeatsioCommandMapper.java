@@ -210,6 +210,7 @@ final class SeatsioCommandMapper {
                 token == null
                     ? List.of()
                     : List.of(token.lease().deadlineLogMillis(), token.holdMillis()),
+                token == null ? "" : token.origin(),
                 target.party())
             .encode();
     if (text.getBytes(UTF_8).length > Limits.EXTRA_DATA_BYTES) {
@@ -325,10 +326,8 @@ final class SeatsioCommandMapper {
     HoldToken token =
         change.isHold()
             ? Objects.requireNonNull(change.token())
-            : exchange
-                .credential()
-                .tokens()
-                .reissue(key.identityLow() | 1, tokenLeaseConverter.nowMillis(), BRIDGE_MILLIS, "");
+            : tokenLeaseConverter.reissue(
+                exchange.credential().tokens(), key.identityLow() | 1, BRIDGE_MILLIS, "");
     Selection found = holdBestAvailable(exchange, event, token, change, available);
     List<Target> targets = available.toTargets(event, found, change.withHoldToken(token));
     try {
@@ -402,7 +401,7 @@ final class SeatsioCommandMapper {
         && shard.read(view -> view.token(token.lease().token())) == null) {
       tokenLeaseConverter.shards().eventShards().forEach(SeatsioEvents::catchUp);
     }
-    return tokenLeaseConverter.toLease(shard, token);
+    return tokenLeaseConverter.toLease(shard, tokenLeaseConverter.origin().toLocal(token));
   }
 
   private Reply submit(

@@ -61,6 +61,10 @@ public final class SeatsioConfigStore {
     return documents.get(event.workspace(), event.key()).record();
   }
 
+  long revisionOf(EventMetadata event) {
+    return documents.get(event.workspace(), event.key()).revision();
+  }
+
   /** Rejects an edit that cannot be applied, and changes nothing. */
   static void validateEdit(Edit edit, SeatsioEventConfig config, SeatsioInventory inventory) {
     var _ = edit.apply(config, inventory);
@@ -90,15 +94,17 @@ public final class SeatsioConfigStore {
       return next;
     } catch (ProblemException refused) {
       // Their clients retry after an overload, and would add an area's places twice.
-      throw begun
-          ? Problem.of(
-                  ProblemCode.OUTCOME_UNKNOWN,
-                  "The change was applied only in part. Retrieve the event, and send what is"
-                      + " missing.")
-              .toException()
-          : refused;
+      throw begun ? appliedInPart() : refused;
     } finally {
       lock.unlock();
     }
+  }
+
+  static ProblemException appliedInPart() {
+    return Problem.of(
+            ProblemCode.OUTCOME_UNKNOWN,
+            "The change was applied only in part. Retrieve the event, and send what is"
+                + " missing.")
+        .toException();
   }
 }

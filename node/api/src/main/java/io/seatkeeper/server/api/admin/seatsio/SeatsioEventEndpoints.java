@@ -34,6 +34,7 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -52,6 +53,8 @@ final class SeatsioEventEndpoints {
           SeatsioHoldTokens.MAX_LIFETIME.toMillis());
 
   private final ShardRouter shards;
+  private final SeatsioEventList eventList;
+  private final SeatsioHomes homes;
   private final SetupListener setups;
   private final EventDirectory eventDirectory;
   private final CommandDispatcher dispatcher;
@@ -67,7 +70,11 @@ final class SeatsioEventEndpoints {
       CommandDispatcher dispatcher,
       SeatsioEvents events,
       SeatsioConfigStore configs,
-      DeletedEventDocuments documents) {
+      DeletedEventDocuments documents,
+      SeatsioHomes homes,
+      SeatsioEventList eventList) {
+    this.eventList = eventList;
+    this.homes = homes;
     this.shards = shards;
     this.setups = setups;
     this.eventDirectory = eventDirectory;
@@ -80,25 +87,28 @@ final class SeatsioEventEndpoints {
 
   List<Route> routes() {
     return List.of(
-        SeatsioRequest.route(HttpMethod.POST, "events", this::createOne),
+        SeatsioRequest.route(HttpMethod.POST, "events", homes.homeOfNewEvents(), this::createOne),
         SeatsioRequest.route(
-            HttpMethod.POST, "events/actions/create-multiple", this::createSeveral),
-        SeatsioRequest.route(
+            HttpMethod.POST,
+            "events/actions/create-multiple",
+            homes.homeOfNewEvents(),
+            this::createSeveral),
+        homes.route(
             HttpMethod.GET,
             "events",
             exchange ->
                 SeatsioPagination.pageById(
                     exchange,
-                    events.all(exchange.credential().workspace()),
-                    SeatsioEvents.EventSummary::number,
-                    event -> events.toJson(events.find(event)))),
-        SeatsioRequest.route(
+                    eventList.all(exchange.credential().workspace()),
+                    SeatsioEventList.EventSummary::number,
+                    eventList::toJson)),
+        homes.route(
             HttpMethod.GET,
             "events/{event}",
             exchange ->
                 SeatsioRequest.jsonResponse(events.toJson(events.findFreshWithConfig(exchange)))),
-        SeatsioRequest.route(HttpMethod.POST, "events/{event}", this::update),
-        SeatsioRequest.route(HttpMethod.DELETE, "events/{event}", this::delete));
+        homes.route(HttpMethod.POST, "events/{event}", this::update),
+        homes.route(HttpMethod.DELETE, "events/{event}", this::delete));
   }
 
   private ApiResponse createOne(Exchange exchange) throws IOException, InterruptedException {
@@ -150,6 +160,11 @@ final class SeatsioEventEndpoints {
             new SeatsioInventory(drawn.venue(), null));
       }
       outers.add(outer);
+    }
+    Map<String, SeatsioHomes.Match> remote =
+        homes.findRemote(workspace, outers.stream().map(Outer::key).toList());
+    if (!remote.isEmpty()) {
+      throw Problem.of(Rejection.EVENT_EXISTS, remote.keySet().iterator().next()).toException();
     }
     JsonArray made = new JsonArray();
     for (Outer outer : outers) {

@@ -33,21 +33,16 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.URLDecoder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +70,7 @@ public final class SeatsioEvents {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
+  private final SeatsioHomes homes;
   private final EventDirectory events;
   private final DocumentStore<Outer> documents;
   private final SeatsioConfigStore configs;
@@ -97,7 +93,9 @@ public final class SeatsioEvents {
       EventDirectory events,
       DocumentStores stores,
       SeatsioConfigStore configs,
-      ChartDetailsStore details) {
+      ChartDetailsStore details,
+      SeatsioHomes homes) {
+    this.homes = homes;
     this.shards = shards;
     this.events = events;
     this.configs = configs;
@@ -139,7 +137,7 @@ public final class SeatsioEvents {
       found = findOrNull(workspace, outer);
     }
     if (found == null) {
-      throw Problem.of(Rejection.EVENT_UNKNOWN, outer).toException();
+      throw homes.notFound(workspace, outer);
     }
     return found;
   }
@@ -193,66 +191,14 @@ public final class SeatsioEvents {
         chartObjects(event), exchange.credential().tokens(), requestToken);
   }
 
+  /** Looks only in this cell. */
   @Nullable EventMetadata findOrNull(String workspace, String outer) {
-    EventMetadata found =
-        findFirstByKeys(
-            workspace,
-            Stream.of(
-                nativeKey(workspace, outer), outer, nativeKey(workspace, decodedOnceMore(outer))));
-    if (found != null) {
-      return found;
-    }
-    // Events from the test workspace keep its name in their keys.
-    return findFirstByKeys(
-        workspace,
-        shards.catalogue().read(ShardView::workspaces).stream()
-            .map(other -> nativeKey(other.workspace(), outer))
-            .filter(key -> documents.get(workspace, key).record().key.equals(outer)));
+    SeatsioHomes.Match match = homes.findLocal(workspace, outer);
+    return match == null ? null : events.find(WorkspaceScope.of(workspace), match.key());
   }
 
-  private @Nullable EventMetadata findFirstByKeys(String workspace, Stream<String> keys) {
-    WorkspaceScope scope = WorkspaceScope.of(workspace);
-    return keys.filter(
-            key ->
-                shards.eventShards().stream()
-                    .anyMatch(shard -> shard.read(view -> scope.findEvent(view, key) != null)))
-        .map(key -> events.find(scope, key))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** The client for JavaScript encodes a key twice when it asks for the best available. */
-  private static String decodedOnceMore(String outer) {
-    try {
-      return URLDecoder.decode(outer.replace("+", "%2B"), UTF_8);
-    } catch (IllegalArgumentException _) {
-      return outer;
-    }
-  }
-
-  /** An event in a list. Listing opens no archive. */
-  record EventSummary(int number, String workspace, String key, String chart, boolean archived) {
-    static EventSummary of(EventView event) {
-      return new EventSummary(
-          event.event(), event.workspace(), event.key(), event.chart(), event.archived());
-    }
-  }
-
-  /** The events of a workspace, the newest first. */
-  List<EventSummary> all(String workspace) {
-    catchUpAll();
-    // A moving event is on two shards for a moment.
-    SortedMap<Integer, EventSummary> all = new TreeMap<>(Comparator.reverseOrder());
-    for (Shard shard : shards.eventShards()) {
-      shard
-          .read(view -> view.events(workspace).stream().map(EventSummary::of).toList())
-          .forEach(event -> all.put(event.number, event));
-    }
-    return List.copyOf(all.values());
-  }
-
-  EventMetadata find(EventSummary event) {
-    return events.find(WorkspaceScope.of(event.workspace), event.key);
+  EventMetadata findByNativeKey(String workspace, String key) {
+    return events.find(WorkspaceScope.of(workspace), key);
   }
 
   Outer attributesOf(EventMetadata metadata) {

@@ -1,9 +1,12 @@
 package io.seatkeeper.server.api.admin.seatsio;
 
+import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
+import io.seatkeeper.server.api.admin.cells.HomeAssigner;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.ChartEndpoints;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
+import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 
@@ -14,24 +17,35 @@ public final class SeatsioFeature extends ApiFeature {
       ChartEndpoints chartEndpoints,
       DraftDrawingStore drawings,
       ChartDetailsStore chartDetails,
-      DeletedEventDocuments deletedDocuments) {
+      DeletedEventDocuments deletedDocuments,
+      EventChartUpdater chartUpdater,
+      HomeAssigner homeAssigner,
+      GlobalDataReplicator replicator) {
     SeatsioConfigStore configs = new SeatsioConfigStore(context.dispatcher(), context.stores());
+    SeatsioHomes homes =
+        new SeatsioHomes(
+            context.shards(), context.cells(), context.homes(), homeAssigner, context.stores());
     SeatsioEvents events =
         new SeatsioEvents(
-            context.shards(), context.events(), context.stores(), configs, chartDetails);
+            context.shards(), context.events(), context.stores(), configs, chartDetails, homes);
+    SeatsioEventList eventList = new SeatsioEventList(context.shards(), context.cells(), events);
     SeatsioHoldTokens tokens =
-        new SeatsioHoldTokens(context.shards(), context.dispatcher(), context.leases());
+        new SeatsioHoldTokens(
+            context.shards(), context.dispatcher(), context.leases(), context.cells());
     SeatsioCharts charts =
         new SeatsioCharts(
             context.shards(),
-            context.setupListener(),
+            chartUpdater,
             context.dispatcher(),
             events,
             configs,
             chartEndpoints,
             drawings,
             chartDetails,
-            context.cells());
+            context.cells(),
+            homes,
+            eventList,
+            replicator);
     addRoutes(
         new SeatsioEventEndpoints(
                 context.shards(),
@@ -40,17 +54,19 @@ public final class SeatsioFeature extends ApiFeature {
                 context.dispatcher(),
                 events,
                 configs,
-                deletedDocuments)
+                deletedDocuments,
+                homes,
+                eventList)
             .routes());
     addRoutes(charts.routes());
-    addRoutes(new SeatsioChannels(events, configs).routes());
-    addRoutes(new SeatsioForSale(events, configs, context.time()).routes());
-    addRoutes(new SeatsioStatusLog(events, context.auditLog()).routes());
+    addRoutes(new SeatsioChannels(events, configs, homes).routes());
+    addRoutes(new SeatsioForSale(events, configs, context.time(), homes, context.cells()).routes());
+    addRoutes(new SeatsioStatusLog(events, context.auditLog(), homes).routes());
     addRoutes(tokens.routes());
     addRoutes(
         new SeatsioStatusEndpoints(
-                events, new SeatsioCommandMapper(context.dispatcher(), context.leases()))
+                events, new SeatsioCommandMapper(context.dispatcher(), context.leases()), homes)
             .routes());
-    addRoutes(new SeatsioReportEndpoints(events, charts).routes());
+    addRoutes(new SeatsioReportEndpoints(events, charts, homes).routes());
   }
 }

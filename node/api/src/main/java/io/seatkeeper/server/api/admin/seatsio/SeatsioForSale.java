@@ -1,15 +1,24 @@
 package io.seatkeeper.server.api.admin.seatsio;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioConfigStore.Edit;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioEventConfig.ForSale;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.cell.Binary;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.ProblemException;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -35,37 +44,74 @@ final class SeatsioForSale {
   private static final String EDIT = "edit-for-sale-config";
 
   private final SeatsioEvents events;
+  private final Cells cells;
+  private final SeatsioHomes homes;
   private final SeatsioConfigStore configs;
   private final TimeSource time;
+  private final CellCall<RemoteEdit, Validated> validate;
+  private final CellCall<Validated, Binary> apply;
 
-  SeatsioForSale(SeatsioEvents events, SeatsioConfigStore configs, TimeSource time) {
+  /**
+   * The part of a batch for an event in another cell.
+   *
+   * @param caller the name of the API key, for the audit log
+   */
+  @Json
+  record RemoteEdit(String workspace, String event, Binary body, String caller) {}
+
+  /**
+   * @param revision of the event's configuration; keeps a repeated call from adding places twice
+   */
+  @Json
+  record Validated(RemoteEdit edit, long revision) {}
+
+  SeatsioForSale(
+      SeatsioEvents events,
+      SeatsioConfigStore configs,
+      TimeSource time,
+      SeatsioHomes homes,
+      Cells cells) {
+    this.cells = cells;
+    this.homes = homes;
     this.events = events;
     this.configs = configs;
     this.time = time;
+    this.validate =
+        cells.define(
+            "seatsio-validate-for-sale",
+            RemoteEdit.class,
+            Validated.class,
+            this::validateForRemote);
+    this.apply =
+        cells.define("seatsio-edit-for-sale", Validated.class, Binary.class, this::applyForRemote);
   }
 
   List<Route> routes() {
     return List.of(
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.POST, ACTIONS + "mark-as-for-sale", exchange -> markObjects(exchange, true)),
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.POST,
             ACTIONS + "mark-as-not-for-sale",
             exchange -> markObjects(exchange, false)),
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.POST,
             ACTIONS + "mark-everything-as-for-sale",
             exchange -> {
               var _ = configs.edit(events.findFreshWithConfig(exchange), replaceConfig(null));
               return ApiResponse.empty(204);
             }),
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.POST,
             ACTIONS + EDIT,
             exchange ->
                 SeatsioRequest.jsonResponse(
                     applyEdit(events.findFreshWithConfig(exchange), SeatsioRequest.of(exchange)))),
-        SeatsioRequest.route(HttpMethod.POST, "events/actions/" + EDIT, this::editSeveral));
+        SeatsioRequest.route(
+            HttpMethod.POST,
+            "events/actions/" + EDIT,
+            homes.homeOf(exchange -> parseBatch(exchange).fieldNames().stream().limit(1).toList()),
+            this::editSeveral));
   }
 
   private ApiResponse markObjects(Exchange exchange, boolean forSale)
@@ -86,24 +132,77 @@ final class SeatsioForSale {
         time.instant().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS).toString());
   }
 
+  private static JsonObject parseBatch(Exchange exchange) throws IOException {
+    return SeatsioRequest.of("events", SeatsioRequest.of(exchange).json().getValue("events"))
+        .json();
+  }
+
+  /** Validates all edits first, so that a foreseeable error applies none of them. */
   private ApiResponse editSeveral(Exchange exchange) throws IOException, InterruptedException {
-    JsonObject byEvent =
-        SeatsioRequest.of("events", SeatsioRequest.of(exchange).json().getValue("events")).json();
+    JsonObject byEvent = parseBatch(exchange);
+    String workspace = exchange.credential().workspace();
     events.catchUpAll();
+    Map<String, SeatsioHomes.Match> remote =
+        homes.findRemote(workspace, List.copyOf(byEvent.fieldNames()));
+    Map<String, CommandDispatcher.Attempt<JsonObject>> edits = new LinkedHashMap<>();
     for (String key : byEvent.fieldNames()) {
-      EventMetadata event = events.find(exchange, key);
-      SeatsioConfigStore.validateEdit(
-          parseEdit(SeatsioRequest.of(key, byEvent.getValue(key))),
-          configs.get(event),
-          SeatsioInventory.of(event));
+      SeatsioRequest request = SeatsioRequest.of(key, byEvent.getValue(key));
+      SeatsioHomes.Match match = remote.get(key);
+      if (match == null) {
+        validateEdit(events.find(exchange, key), request);
+        edits.put(key, () -> applyEdit(events.find(exchange, key), request));
+      } else {
+        Cell cell = cells.numbered(match.cell());
+        Validated edit =
+            validate.on(
+                cell,
+                new RemoteEdit(
+                    workspace, match.key(), encode(request.json()), CurrentApiKey.name()));
+        edits.put(key, () -> decode(apply.on(cell, edit)));
+      }
     }
     JsonObject results = new JsonObject();
-    for (String key : byEvent.fieldNames()) {
-      results.put(
-          key,
-          applyEdit(events.find(exchange, key), SeatsioRequest.of(key, byEvent.getValue(key))));
+    for (Map.Entry<String, CommandDispatcher.Attempt<JsonObject>> edit : edits.entrySet()) {
+      try {
+        results.put(edit.getKey(), edit.getValue().run());
+      } catch (ProblemException e) {
+        // A retry of the whole batch would add an area's places twice.
+        throw e.problem().status() == 503 && !results.isEmpty()
+            ? SeatsioConfigStore.appliedInPart()
+            : e;
+      }
     }
     return SeatsioRequest.jsonResponse(results);
+  }
+
+  private Validated validateForRemote(RemoteEdit edit) {
+    EventMetadata event = events.findByNativeKey(edit.workspace, edit.event);
+    validateEdit(event, new SeatsioRequest(decode(edit.body)));
+    return new Validated(edit, configs.revisionOf(event));
+  }
+
+  private Binary applyForRemote(Validated validated) throws InterruptedException {
+    RemoteEdit edit = validated.edit;
+    events.catchUpAll();
+    EventMetadata event = events.findByNativeKey(edit.workspace, edit.event);
+    if (configs.revisionOf(event) != validated.revision) {
+      throw SeatsioConfigStore.appliedInPart();
+    }
+    return CurrentApiKey.callOnBehalfOf(
+        edit.caller, () -> encode(applyEdit(event, new SeatsioRequest(decode(edit.body)))));
+  }
+
+  private static Binary encode(JsonObject json) {
+    return Binary.of(json.toBuffer().getBytes());
+  }
+
+  private static JsonObject decode(Binary json) {
+    return new JsonObject(Buffer.buffer(json.toBytes()));
+  }
+
+  private void validateEdit(EventMetadata event, SeatsioRequest request) {
+    SeatsioConfigStore.validateEdit(
+        parseEdit(request), configs.get(event), SeatsioInventory.of(event));
   }
 
   private JsonObject applyEdit(EventMetadata event, SeatsioRequest request)

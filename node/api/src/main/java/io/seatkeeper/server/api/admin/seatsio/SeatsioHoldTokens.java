@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.seatsio;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Command.SetTokenDeadline;
@@ -10,11 +11,17 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
+import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -38,22 +45,61 @@ final class SeatsioHoldTokens {
   private static final int DEFAULT_MINUTES = 15;
 
   private final ShardRouter shards;
+  private final Cells cells;
   private final CommandDispatcher dispatcher;
   private final TokenLeaseConverter tokenLeaseConverter;
   private final SecureRandom random = new SecureRandom();
+  private final CellCall<SignedToken, Lifetimes> readLifetimes;
+  private final CellCall<Expiry, Empty> changeExpiry;
+
+  @Json
+  record SignedToken(String workspace, String text) {}
+
+  /** What a shard knows of a token. */
+  @Json
+  record Lifetime(long remainingMillis, boolean holding, boolean ended) {}
+
+  @Json
+  record Lifetimes(List<Lifetime> all) {}
+
+  /**
+   * @param millis from now; 0 ends the token
+   * @param holding whether the token holds objects in any cell
+   * @param caller the name of the API key, for the audit log
+   */
+  @Json
+  record Expiry(SignedToken token, long millis, boolean holding, String caller) {}
 
   SeatsioHoldTokens(
-      ShardRouter shards, CommandDispatcher dispatcher, TokenLeaseConverter tokenLeaseConverter) {
+      ShardRouter shards,
+      CommandDispatcher dispatcher,
+      TokenLeaseConverter tokenLeaseConverter,
+      Cells cells) {
+    this.cells = cells;
     this.shards = shards;
     this.dispatcher = dispatcher;
     this.tokenLeaseConverter = tokenLeaseConverter;
+    this.readLifetimes =
+        cells.define(
+            "seatsio-read-token",
+            SignedToken.class,
+            Lifetimes.class,
+            token -> lifetimesOf(statesOnShards(verify(token))));
+    this.changeExpiry =
+        cells.define(
+            "seatsio-expire-token",
+            Expiry.class,
+            Empty.class,
+            expiry -> CurrentApiKey.callOnBehalfOf(expiry.caller, () -> applyExpiry(expiry)));
   }
 
   List<Route> routes() {
     return List.of(
-        SeatsioRequest.route(HttpMethod.POST, "hold-tokens", this::create),
-        SeatsioRequest.route(HttpMethod.GET, "hold-tokens/{token}", this::read),
-        SeatsioRequest.route(HttpMethod.POST, "hold-tokens/{token}", this::setExpiry));
+        SeatsioRequest.route(HttpMethod.POST, "hold-tokens", SeatsioHomes.ANY_CELL, this::create),
+        SeatsioRequest.route(
+            HttpMethod.GET, "hold-tokens/{token}", SeatsioHomes.ANY_CELL, this::read),
+        SeatsioRequest.route(
+            HttpMethod.POST, "hold-tokens/{token}", SeatsioHomes.ANY_CELL, this::setExpiry));
   }
 
   /**
@@ -69,19 +115,24 @@ final class SeatsioHoldTokens {
     long millis = parseLifetimeMillis(SeatsioRequest.of(exchange), 1);
     HoldTokenSigner signer = exchange.credential().tokens();
     HoldToken token = signer.issue(random, tokenLeaseConverter.nowMillis(), millis, "");
-    Shard home = homeShard(exchange);
+    Shard home = homeShard(token);
     if (!supportsTokenDeadlines(home)) {
       return tokenResponse(exchange, token.text(), millis);
     }
     long end = wallMillis() + millis;
     setDeadline(home, token, millis);
+    // The text has no deadline, so other cells must be told.
+    var _ =
+        changeExpiry.onReachable(
+            cells.directory().others().stream().filter(Cell::active).toList(),
+            new Expiry(signed(token), millis, false, CurrentApiKey.name()));
     return tokenResponse(
         exchange, registeredToken(signer, token.lease().token(), "").text(), end - wallMillis());
   }
 
   /** The shard of the workspace's Seats.io events. Others learn a token from it. */
-  private Shard homeShard(Exchange exchange) {
-    String group = exchange.credential().workspace();
+  private Shard homeShard(HoldToken token) {
+    String group = token.lease().workspace();
     List<Shard> all = shards.eventShards();
     return all.size() == 1
         ? all.getFirst()
@@ -140,9 +191,38 @@ final class SeatsioHoldTokens {
     return shards.catalogue().status().wallMillis();
   }
 
-  private ApiResponse read(Exchange exchange) {
+  private ApiResponse read(Exchange exchange) throws InterruptedException {
     HoldToken token = tokenInPath(exchange);
-    return tokenResponse(exchange, token.text(), remainingMillis(token, statesOnShards(token)));
+    return tokenResponse(exchange, token.text(), remainingMillis(token, lifetimesInCells(token)));
+  }
+
+  private static SignedToken signed(HoldToken token) {
+    return new SignedToken(token.lease().workspace(), token.text());
+  }
+
+  private HoldToken verify(SignedToken token) {
+    byte[] secret =
+        shards
+            .catalogue()
+            .read(view -> Workspaces.find(view, token.workspace))
+            .tokenSecret()
+            .toArray();
+    return tokenLeaseConverter
+        .origin()
+        .toLocal(new HoldTokenSigner(token.workspace, secret).verify(token.text));
+  }
+
+  private List<Lifetime> lifetimesInCells(HoldToken token) throws InterruptedException {
+    return readLifetimes.onAll(signed(token)).stream().flatMap(cell -> cell.all.stream()).toList();
+  }
+
+  private static Lifetimes lifetimesOf(List<HoldTokenState> states) {
+    return new Lifetimes(
+        states.stream()
+            .map(
+                state ->
+                    new Lifetime(state.remainingMillis(), !state.held().isEmpty(), state.ended()))
+            .toList());
   }
 
   private List<HoldTokenState> statesOnShards(HoldToken token) {
@@ -150,13 +230,13 @@ final class SeatsioHoldTokens {
     return HoldTokenState.readAll(shards, token.lease().token(), null);
   }
 
-  private long remainingMillis(HoldToken token, List<HoldTokenState> states) {
+  private long remainingMillis(HoldToken token, List<Lifetime> states) {
     long remaining =
-        HoldTokenState.governingStates(states).stream()
-            .mapToLong(HoldTokenState::remainingMillis)
+        HoldTokenState.governing(states, Lifetime::holding).stream()
+            .mapToLong(Lifetime::remainingMillis)
             .min()
             .orElseGet(() -> token.lease().deadlineLogMillis() - tokenLeaseConverter.nowMillis());
-    if (remaining <= 0 || states.stream().anyMatch(HoldTokenState::ended)) {
+    if (remaining <= 0 || states.stream().anyMatch(Lifetime::ended)) {
       throw Problem.of(ProblemCode.PATH_UNKNOWN, "The hold token has expired. Create a new one.")
           .toException();
     }
@@ -166,18 +246,12 @@ final class SeatsioHoldTokens {
   private ApiResponse setExpiry(Exchange exchange) throws IOException, InterruptedException {
     SeatsioRequest request = SeatsioRequest.of(exchange);
     HoldToken token = tokenInPath(exchange);
-    List<HoldTokenState> states = statesOnShards(token);
-    long remaining = remainingMillis(token, states);
+    List<Lifetime> states = lifetimesInCells(token);
+    // Rejects an expired token.
+    var _ = remainingMillis(token, states);
     long wanted = parseLifetimeMillis(request, 0);
     long number = token.lease().token();
-    if (wanted == 0) {
-      for (Shard shard : shards.eventShards()) {
-        dispatcher.submit(
-            shard, Request.unkeyed(new EndToken(tokenLeaseConverter.toLease(shard, token))));
-      }
-      return tokenResponse(exchange, token.text(), 0);
-    }
-    if (states.isEmpty() && !supportsTokenDeadlines(homeShard(exchange))) {
+    if (wanted > 0 && states.isEmpty() && !supportsTokenDeadlines(homeShard(token))) {
       // Before behaviour version 21, the deadline of a token that has held nothing is in its text.
 
       HoldToken other =
@@ -188,18 +262,54 @@ final class SeatsioHoldTokens {
       return tokenResponse(exchange, other.text(), wanted);
     }
     long end = wallMillis() + wanted;
-    for (Shard shard :
-        states.isEmpty()
-            ? List.of(homeShard(exchange))
-            : states.stream().map(HoldTokenState::shard).toList()) {
-      if (wanted > remaining && !supportsTokenDeadlines(shard)) {
+    var _ =
+        changeExpiry.onAll(
+            new Expiry(
+                signed(token),
+                wanted,
+                states.stream().anyMatch(Lifetime::holding),
+                CurrentApiKey.name()));
+    return tokenResponse(exchange, token.text(), Math.max(0, end - wallMillis()));
+  }
+
+  private Empty applyExpiry(Expiry expiry) throws InterruptedException {
+    HoldToken token = verify(expiry.token);
+    if (expiry.millis == 0) {
+      for (Shard shard : shards.eventShards()) {
         dispatcher.submit(
-            shard, Request.unkeyed(new ExtendToken(number, shard.logMillis() + wanted)));
-      } else {
-        setDeadline(shard, token, wanted);
+            shard, Request.unkeyed(new EndToken(tokenLeaseConverter.toLease(shard, token))));
+      }
+      return new Empty();
+    }
+    List<HoldTokenState> states = HoldTokenState.readAll(shards, token.lease().token(), null);
+    try {
+      setDeadlines(token, states, expiry.millis);
+    } catch (ProblemException e) {
+      // The events with the holds limit extensions. A cell without any would apply the defaults.
+      if (e.problem().status() >= 500
+          || !expiry.holding
+          || states.stream().anyMatch(state -> !state.held().isEmpty())) {
+        throw e;
       }
     }
-    return tokenResponse(exchange, token.text(), end - wallMillis());
+    return new Empty();
+  }
+
+  private void setDeadlines(HoldToken token, List<HoldTokenState> states, long millis)
+      throws InterruptedException {
+    if (states.isEmpty()) {
+      setDeadline(homeShard(token), token, millis);
+    }
+    for (HoldTokenState state : states) {
+      Shard shard = state.shard();
+      if (millis > state.remainingMillis() && !supportsTokenDeadlines(shard)) {
+        dispatcher.submit(
+            shard,
+            Request.unkeyed(new ExtendToken(token.lease().token(), shard.logMillis() + millis)));
+      } else {
+        setDeadline(shard, token, millis);
+      }
+    }
   }
 
   private ApiResponse tokenResponse(Exchange exchange, String token, long remainingMillis) {

@@ -175,8 +175,9 @@ final class SeatsioObjectMapper {
     String buyer = holder.buyer().startsWith(HoldTokenSigner.TOKEN_BUYER) ? "" : holder.buyer();
     List<Long> lease = note.lease();
     return (lease.size() == 2
-            ? signer.reissue(
-                holder.token(), lease.getFirst() - lease.getLast(), lease.getLast(), buyer)
+            ? signer
+                .withOrigin(note.origin())
+                .reissue(holder.token(), lease.getFirst() - lease.getLast(), lease.getLast(), buyer)
             : SeatsioHoldTokens.registeredToken(signer, holder.token(), buyer))
         .text();
   }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param about the status, and its token or order; empty in areas
  * @param lease the deadline and the length in the text of the token that holds; empty for none
+ * @param origin the token's, in a cluster with cells
  * @param quantity the size of the party in a box; 0 for other objects
  */
 record SeatsioObjectNote(
@@ -21,8 +22,9 @@ record SeatsioObjectNote(
     String ticketType,
     @Nullable JsonObject extraData,
     List<Long> lease,
+    String origin,
     int quantity) {
-  static final SeatsioObjectNote NONE = new SeatsioObjectNote("", "", "", null, List.of(), 0);
+  static final SeatsioObjectNote NONE = new SeatsioObjectNote("", "", "", null, List.of(), "", 0);
 
   private static final String MARK = "seatsio";
 
@@ -54,6 +56,7 @@ record SeatsioObjectNote(
               json.getString("ticketType", ""),
               json.getJsonObject("extraData"),
               lease,
+              json.getString("origin", ""),
               json.getInteger("quantity", 0))
           : NONE;
     } catch (DecodeException | ClassCastException _) {
@@ -63,7 +66,7 @@ record SeatsioObjectNote(
   }
 
   SeatsioObjectNote withStateAndData(String state, @Nullable JsonObject data) {
-    return new SeatsioObjectNote(state, orderId, ticketType, data, lease, quantity);
+    return new SeatsioObjectNote(state, orderId, ticketType, data, lease, origin, quantity);
   }
 
   /** Empty if the note has no fields. */
@@ -73,6 +76,7 @@ record SeatsioObjectNote(
     SeatsioRequest.putIfPresent(json, "ticketType", ticketType);
     SeatsioRequest.putIfPresent(json, "extraData", extraData);
     SeatsioRequest.putIfPresent(json, "lease", lease.isEmpty() ? null : lease);
+    SeatsioRequest.putIfPresent(json, "origin", origin);
     SeatsioRequest.putIfPresent(json, "quantity", quantity == 0 ? null : Integer.valueOf(quantity));
     return json.size() == 1 ? "" : json.encode();
   }

@@ -14,6 +14,14 @@ final class SeatsioPagination {
 
   private SeatsioPagination() {}
 
+  /** Converts a page's items together, because that may need other cells. */
+  @FunctionalInterface
+  interface PageMapper<T> {
+    List<JsonObject> toJson(List<T> items) throws InterruptedException;
+  }
+
+  private record Page<T>(List<T> items, boolean hasPrevious, boolean hasNext) {}
+
   /**
    * The page that a request asks for.
    *
@@ -31,14 +39,16 @@ final class SeatsioPagination {
 
   /** A page of items sorted by descending id. The cursor need not be one of them. */
   static <T> ApiResponse pageById(
-      Exchange exchange, List<T> all, ToLongFunction<T> id, Function<T, JsonObject> toJson) {
+      Exchange exchange, List<T> all, ToLongFunction<T> id, PageMapper<T> mapper)
+      throws InterruptedException {
     Cursor cursor = Cursor.of(exchange);
     long from =
         cursor.after < 0
             ? 0
             : all.stream().filter(item -> id.applyAsLong(item) >= cursor.after).count();
     long to = all.stream().filter(item -> id.applyAsLong(item) > cursor.before).count();
-    return pageOfRange(cursor, all, (int) from, (int) to, id, toJson);
+    Page<T> page = pageOfRange(cursor, all, (int) from, (int) to);
+    return toResponse(page, id, mapper.toJson(page.items));
   }
 
   /** A page of items in any order. The cursor names an item's position. */
@@ -50,19 +60,14 @@ final class SeatsioPagination {
     if (anchor >= 0 && at < 0) {
       throw SeatsioRequest.rejection("No item has the id " + anchor + ".");
     }
-    return pageOfRange(cursor, all, at + 1, cursor.before < 0 ? all.size() : at, id, toJson);
+    Page<T> page = pageOfRange(cursor, all, at + 1, cursor.before < 0 ? all.size() : at);
+    return toResponse(page, id, page.items.stream().map(toJson).toList());
   }
 
-  private static <T> ApiResponse pageOfRange(
-      Cursor cursor,
-      List<T> all,
-      int from,
-      int to,
-      ToLongFunction<T> id,
-      Function<T, JsonObject> toJson) {
+  private static <T> Page<T> pageOfRange(Cursor cursor, List<T> all, int from, int to) {
     int first = cursor.before < 0 ? from : Math.max(0, to - cursor.limit);
     int end = Math.min(to, first + cursor.limit);
-    return pageResponse(all.subList(first, end), first > 0, end < all.size(), id, toJson);
+    return new Page<>(all.subList(first, end), first > 0, end < all.size());
   }
 
   static <T> ApiResponse pageResponse(
@@ -71,11 +76,18 @@ final class SeatsioPagination {
       boolean hasNext,
       ToLongFunction<T> id,
       Function<T, JsonObject> toJson) {
-    JsonObject page = JsonObject.of("items", new JsonArray(items.stream().map(toJson).toList()));
-    if (!items.isEmpty() && hasNext) {
+    return toResponse(
+        new Page<>(items, hasPrevious, hasNext), id, items.stream().map(toJson).toList());
+  }
+
+  private static <T> ApiResponse toResponse(
+      Page<T> range, ToLongFunction<T> id, List<JsonObject> converted) {
+    List<T> items = range.items;
+    JsonObject page = JsonObject.of("items", new JsonArray(converted));
+    if (!items.isEmpty() && range.hasNext) {
       page.put("next_page_starts_after", Long.toString(id.applyAsLong(items.getLast())));
     }
-    if (!items.isEmpty() && hasPrevious) {
+    if (!items.isEmpty() && range.hasPrevious) {
       page.put("previous_page_ends_before", Long.toString(id.applyAsLong(items.getFirst())));
     }
     return SeatsioRequest.jsonResponse(page);

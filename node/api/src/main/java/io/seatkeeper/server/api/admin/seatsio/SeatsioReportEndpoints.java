@@ -29,10 +29,12 @@ final class SeatsioReportEndpoints {
   private static final int MAX_CONCURRENT = 2;
 
   private final SeatsioEvents events;
+  private final SeatsioHomes homes;
   private final SeatsioCharts charts;
   private final Semaphore running = new Semaphore(MAX_CONCURRENT);
 
-  SeatsioReportEndpoints(SeatsioEvents events, SeatsioCharts charts) {
+  SeatsioReportEndpoints(SeatsioEvents events, SeatsioCharts charts, SeatsioHomes homes) {
+    this.homes = homes;
     this.events = events;
     this.charts = charts;
   }
@@ -50,7 +52,7 @@ final class SeatsioReportEndpoints {
   }
 
   private Route route(String path, Function<Exchange, ApiResponse> report) {
-    return SeatsioRequest.route(
+    return homes.route(
         HttpMethod.GET,
         path,
         exchange -> {

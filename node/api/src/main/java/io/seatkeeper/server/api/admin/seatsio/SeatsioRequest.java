@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 record SeatsioRequest(JsonObject json) {
   /** A route below the prefix. Some clients send a body with every method except GET. */
-  static Route route(HttpMethod method, String path, Endpoint.Blocking endpoint) {
+  static Route route(
+      HttpMethod method, String path, CellRouting cells, Endpoint.Blocking endpoint) {
     String template = SeatsioWire.PREFIX + path;
     Endpoint checked =
         Endpoint.blocking(
@@ -53,11 +54,11 @@ record SeatsioRequest(JsonObject json) {
             ? Route.get(template, scope, RouteAccess.SECRET)
             : Route.keyed(method, template, scope, RouteAccess.SECRET)
                 .accepting(Content.ANY_JSON, RequestBody.DEFAULT_MAX_BYTES);
-    return route.routedTo(CellRouting.Fixed.UNDIVIDED).handleOnLoop(checked);
+    return route.routedTo(cells).handleOnLoop(checked);
   }
 
   /** A key works in its own workspace only, and event keys recur in others. */
-  private static void requireOwnWorkspace(Exchange exchange) {
+  static void requireOwnWorkspace(Exchange exchange) {
     String own = exchange.credential().workspace();
     for (String named : exchange.request().headers().getAll("X-Workspace-Key")) {
       if (!named.isEmpty() && !named.equals(own)) {

@@ -75,7 +75,7 @@ record SeatsioStatusChange(
           "Seatkeeper has no resale. Release the objects to sell them again.");
     }
     HoldToken token =
-        request.has("holdToken") ? exchange.verifyHoldToken(request.text("holdToken")) : null;
+        request.has("holdToken") ? verifyAsIssued(exchange, request.text("holdToken")) : null;
     if (status.equals("held") && token == null) {
       throw SeatsioRequest.rejection("A holdToken is required to hold objects.");
     }
@@ -98,6 +98,14 @@ record SeatsioStatusChange(
             !every && !channels.isEmpty() && !channels.contains(SeatsioChannels.NO_CHANNEL)),
         toEngineStatus(request.texts("allowedPreviousStatuses")),
         toEngineStatus(request.texts("rejectedPreviousStatuses")));
+  }
+
+  /**
+   * Keeps the deadline in the issuing cell's time, because notes rebuild the token's text from it.
+   */
+  private static HoldToken verifyAsIssued(Exchange exchange, String text) {
+    var _ = exchange.verifyHoldToken(text);
+    return exchange.credential().tokens().verify(text);
   }
 
   private static String toEngineStatus(String status) {

@@ -30,9 +30,11 @@ final class SeatsioStatusEndpoints {
           "free");
 
   private final SeatsioEvents events;
+  private final SeatsioHomes homes;
   private final SeatsioCommandMapper mapper;
 
-  SeatsioStatusEndpoints(SeatsioEvents events, SeatsioCommandMapper mapper) {
+  SeatsioStatusEndpoints(SeatsioEvents events, SeatsioCommandMapper mapper, SeatsioHomes homes) {
+    this.homes = homes;
     this.events = events;
     this.mapper = mapper;
   }
@@ -45,28 +47,36 @@ final class SeatsioStatusEndpoints {
               SeatsioRequest.route(
                   HttpMethod.POST,
                   "events/groups/actions/" + action,
+                  homes.homeOf(exchange -> SeatsioRequest.of(exchange).texts("events")),
                   exchange -> {
                     SeatsioRequest request = SeatsioRequest.of(exchange);
                     return changeInEvents(exchange, request, request.texts("events"), status);
                   }));
           routes.add(
-              SeatsioRequest.route(
+              homes.route(
                   HttpMethod.POST,
                   "events/{event}/actions/" + action,
                   exchange -> changeInEvent(exchange, status)));
         });
     routes.add(
         SeatsioRequest.route(
-            HttpMethod.POST, "events/actions/change-object-status", this::changeInBatch));
+            HttpMethod.POST,
+            "events/actions/change-object-status",
+            homes.homeOf(
+                exchange ->
+                    SeatsioRequest.of(exchange).objects("statusChanges").stream()
+                        .map(change -> change.text("event"))
+                        .toList()),
+            this::changeInBatch));
     routes.add(
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.GET,
             "events/{event}/objects",
             exchange ->
                 SeatsioRequest.jsonResponse(
                     readObjects(exchange, SeatsioRequest.queryValues(exchange, "label")))));
     routes.add(
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.GET,
             "events/{event}/objects/{label}",
             exchange -> {
@@ -75,14 +85,14 @@ final class SeatsioStatusEndpoints {
                   readObjects(exchange, List.of(label)).getJsonObject(label));
             }));
     routes.add(
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.POST,
             "events/{event}/objects/{label}/actions/update-extra-data",
             exchange ->
                 setExtraData(
                     exchange, JsonObject.of(exchange.param("label"), parseExtraData(exchange)))));
     routes.add(
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.POST,
             "events/{event}/actions/update-extra-data",
             exchange -> setExtraData(exchange, parseExtraData(exchange))));

@@ -32,6 +32,7 @@ final class SeatsioStatusLog {
   private static final int MAX_SORTED = 200_000;
 
   private final SeatsioEvents events;
+  private final SeatsioHomes homes;
   private final EventAuditLog auditLog;
 
   private record Entry(long index, long wallMillis, ObjectChanged change, VenueObject drawn) {
@@ -61,18 +62,19 @@ final class SeatsioStatusLog {
     }
   }
 
-  SeatsioStatusLog(SeatsioEvents events, EventAuditLog auditLog) {
+  SeatsioStatusLog(SeatsioEvents events, EventAuditLog auditLog, SeatsioHomes homes) {
+    this.homes = homes;
     this.events = events;
     this.auditLog = auditLog;
   }
 
   List<Route> routes() {
     return List.of(
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.GET,
             "events/{event}/status-changes",
             exchange -> readPage(exchange, events.findFresh(exchange), new About.Everything())),
-        SeatsioRequest.route(
+        homes.route(
             HttpMethod.GET,
             "events/{event}/objects/{label}/status-changes",
             exchange -> {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.setup;
 
+import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
@@ -8,17 +9,13 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.personaldata.PersonalDataChange;
-import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.RealStart;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.RealWorkspace;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -30,7 +27,6 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -42,7 +38,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -72,11 +67,9 @@ public final class GoLiveEndpoint {
   private static final RequestKey KEY_SEED = new RequestKey(0, 0, 0, 0);
 
   private final Shard catalogue;
-  private final PersonalDataStore personalData;
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
-  private final DataKinds kinds;
-  private final GoLiveEventMover mover;
+  private final GoLiveSteps steps;
   private final CarryOver webhooks;
   private final DocumentStore<Progress> progress;
 
@@ -103,25 +96,22 @@ public final class GoLiveEndpoint {
 
   GoLiveEndpoint(
       Shard catalogue,
-      PersonalDataStore personalData,
       CommandDispatcher dispatcher,
       DocumentStores stores,
       ApiKeyCache keys,
-      GoLiveEventMover mover,
-      CarryOver webhooks,
-      DataKinds kinds) {
+      GoLiveSteps steps,
+      CarryOver webhooks) {
     this.catalogue = catalogue;
-    this.personalData = personalData;
     this.dispatcher = dispatcher;
     this.keys = keys;
-    this.mover = mover;
+    this.steps = steps;
     this.webhooks = webhooks;
-    this.kinds = kinds;
     this.progress = stores.of(PROGRESS);
   }
 
   Route route() {
     return Route.post("/v1/real-workspace", WORKSPACE, SECRET)
+        .routedTo(PRIMARY)
         .replaying(Route.Replay.BY_ENDPOINT)
         .accepting(RealStart.class)
         .returning(201, RealWorkspace.class)
@@ -152,7 +142,7 @@ public final class GoLiveEndpoint {
     String asked = request.identityHigh() + "/" + request.identityLow();
     permit.acquire();
     try {
-      mover.catchUp();
+      steps.catchUp();
       WorkspaceKeys live = migrateWorkspace(exchange.credential().workspace(), asked);
       keys.refresh();
       RealWorkspace answer =
@@ -184,15 +174,18 @@ public final class GoLiveEndpoint {
           .toException();
     }
     if (!done.copied()) {
+      // Changes nothing while a cell is missing.
+      var _ = steps.eventNumbers(test);
       storeProgress(test, Progress.NONE);
       if (!liveExists) {
         createLiveWorkspace(live);
       }
       copyData(test, live.workspace());
-      done = storeProgress(test, new Progress("", true, mover.eventNumbers(test)));
+      done = storeProgress(test, new Progress("", true, steps.eventNumbers(test)));
     }
+    steps.propagate();
     while (!done.left().isEmpty()) {
-      mover.move(test, done.left().getFirst(), live.workspace());
+      steps.moveEvent(test, done.left().getFirst(), live.workspace());
       done =
           storeProgress(test, new Progress("", true, done.left().subList(1, done.left().size())));
     }
@@ -234,26 +227,7 @@ public final class GoLiveEndpoint {
         provisioner.copyChart(catalogue, live, version);
       }
     }
-    for (StoredDocument document : catalogue.read(view -> view.documents(test, ""))) {
-      if (kinds.isCopiedOnGoLive(document)) {
-        submit(
-            catalogue,
-            new StorePaper(live, document.name(), PaperCommand.ANY_REVISION, document.bytes()));
-      }
-    }
-    for (PersonalDataRecord record : personalData.allRecords(test)) {
-      if (kinds.isCopiedOnGoLive(record)) {
-        personalData.apply(
-            List.of(
-                new PersonalDataChange(
-                    live,
-                    record.kind(),
-                    record.key(),
-                    PersonalDataChange.ANY_REVISION,
-                    record.endsWallMillis(),
-                    record.bytes())));
-      }
-    }
+    steps.copyData(test, live);
     webhooks.copyToLive(test, live);
   }
 

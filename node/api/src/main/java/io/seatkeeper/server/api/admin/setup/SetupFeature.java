@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.setup;
 
+import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.admin.events.EventCopier;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
@@ -35,7 +36,8 @@ public final class SetupFeature extends ApiFeature {
       ApiKeyCache keys,
       IntegrationFileSettings fileSettings,
       GoLiveEndpoint.CarryOver webhooks,
-      DataKinds kinds) {
+      DataKinds kinds,
+      GlobalDataReplicator replicator) {
     IntegrationSettingsStore store =
         new IntegrationSettingsStore(
             context.catalogue(),
@@ -51,22 +53,28 @@ public final class SetupFeature extends ApiFeature {
     GoLiveEndpoint endpoint =
         new GoLiveEndpoint(
             context.catalogue(),
-            context.personalData(),
             context.dispatcher(),
             context.stores(),
             keys,
-            new GoLiveEventMover(
-                context.shards(),
-                context.events(),
-                context.archive(),
+            new GoLiveSteps(
+                context.cells(),
+                context.catalogue(),
+                context.personalData(),
                 context.dispatcher(),
-                copier,
-                deletedDocuments,
-                orders,
-                operations,
-                taxes),
-            webhooks,
-            kinds);
+                kinds,
+                new GoLiveEventMover(
+                    context.shards(),
+                    context.events(),
+                    context.archive(),
+                    context.dispatcher(),
+                    copier,
+                    deletedDocuments,
+                    orders,
+                    operations,
+                    taxes),
+                replicator,
+                context.time()),
+            webhooks);
     addRoutes(
         new IntegrationSettingsEndpoints(
                 context.payments(),

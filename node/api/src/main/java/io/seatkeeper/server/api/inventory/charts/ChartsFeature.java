@@ -7,6 +7,7 @@ import io.seatkeeper.server.metrics.HeapUsage;
 /** The routes for seating charts and their drawings. */
 public final class ChartsFeature extends ApiFeature {
   private final ChartEndpoints charts;
+  private final EventChartUpdater chartUpdater;
   private final DraftDrawingStore drawings;
   private final ImportLimiter importLimiter;
   private final ChartDetailsStore chartDetails;
@@ -28,6 +29,9 @@ public final class ChartsFeature extends ApiFeature {
     addRoutes(charts.routes());
     drawings = new DraftDrawingStore(context.shards(), context.dispatcher());
     addRoutes(new DrawingEndpoints(context.shards(), drawings, importLimiter).routes());
+    chartUpdater =
+        new EventChartUpdater(
+            context.shards(), context.dispatcher(), context.setupListener(), context.cells());
   }
 
   public ChartEndpoints charts() {
@@ -44,5 +48,9 @@ public final class ChartsFeature extends ApiFeature {
 
   public ChartDetailsStore chartDetails() {
     return chartDetails;
+  }
+
+  public EventChartUpdater chartUpdater() {
+    return chartUpdater;
   }
 }

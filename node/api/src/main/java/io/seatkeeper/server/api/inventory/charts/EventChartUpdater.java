@@ -50,7 +50,7 @@ public final class EventChartUpdater {
   private final SetupListener setupListener;
   private final ShardProvisioner provisioner;
 
-  public EventChartUpdater(
+  EventChartUpdater(
       ShardRouter shards, CommandDispatcher dispatcher, SetupListener setupListener, Cells cells) {
     this.shards = shards;
     this.dispatcher = dispatcher;

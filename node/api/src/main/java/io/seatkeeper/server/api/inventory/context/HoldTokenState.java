@@ -15,6 +15,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.problem.Problem;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,8 +74,12 @@ public record HoldTokenState(
 
   /** Returns the states that determine the token's limits: those with holds, or else all. */
   public static List<HoldTokenState> governingStates(List<HoldTokenState> lives) {
-    List<HoldTokenState> holding =
-        lives.stream().filter(holdTokenState -> !holdTokenState.held.isEmpty()).toList();
+    return governing(lives, state -> !state.held.isEmpty());
+  }
+
+  /** The same, for states that other cells have reported. */
+  public static <T> List<T> governing(List<T> lives, Predicate<T> holds) {
+    List<T> holding = lives.stream().filter(holds).toList();
     return holding.isEmpty() ? lives : holding;
   }
 
