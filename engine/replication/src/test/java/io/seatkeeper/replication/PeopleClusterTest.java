@@ -7,6 +7,8 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.personaldata.PersonalDataLimits;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
@@ -103,6 +105,30 @@ final class PeopleClusterTest {
       assertThat(People.read(second)).isEqualTo("Ada");
       assertThat(restored.broken()).isEmpty();
     }
+  }
+
+  @Test
+  void shouldSetTheLimitsOnEveryNodeAfterTheSwitch() {
+    try (Cluster cluster = Cluster.forgetting(root, 2, 3_600_000).stable()) {
+      Node first = cluster.found();
+      Hall.putOnSale(first, 2);
+      int version = VersionedFeature.PERSONAL_DATA_LIMITS.sinceVersion();
+      switchTo(first, version - 1);
+      People.store(first, "Ada");
+      Node second = cluster.join(1);
+      assertThat(limitsOf(second)).isEqualTo(PersonalDataLimits.forHeap(0));
+
+      switchTo(first, version);
+
+      PersonalDataLimits expected = PersonalDataLimits.forHeap(Runtime.getRuntime().maxMemory());
+      Nodes.await("the limits follow the heap", () -> limitsOf(second).equals(expected));
+      assertThat(cluster.broken()).isEmpty();
+    }
+  }
+
+  private static PersonalDataLimits limitsOf(Node node) {
+    Nodes.await("people are kept", node.personalData()::isOpen);
+    return node.personalData().read(PersonalDataView::limits);
   }
 
   private static String logOf(Node node) {

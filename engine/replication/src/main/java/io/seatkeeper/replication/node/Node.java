@@ -32,6 +32,7 @@ import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.personaldata.PersonalDataBootstrap;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.replication.personaldata.PersonalDataSizing;
 import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.PeerTls;
 import io.seatkeeper.replication.raft.RaftMetric;
@@ -160,6 +161,8 @@ public final class Node implements AutoCloseable {
         new PersonalDataLog(
             logs.replicaNamed(NodeIdentity.PEOPLE),
             new PersonalDataBootstrap(identity, raft, logs.catalogue()),
+            PersonalDataSizing.of(
+                logs.catalogue().shard(), participant == null ? null : participant.adminClient()),
             config.forgetMillis(),
             config.batching().batchBytes(),
             config.scheduler(),

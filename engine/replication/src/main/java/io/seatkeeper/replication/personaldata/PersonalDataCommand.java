@@ -42,6 +42,9 @@ sealed interface PersonalDataCommand {
   /** Ends the padding: everything before it must be purged from every disk. */
   record Filled() implements PersonalDataCommand {}
 
+  /** Replaces the limits. Records beyond them stay. */
+  record SetLimits(PersonalDataLimits limits) implements PersonalDataCommand {}
+
   default Request toRequest() {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (DataOutputStream to = new DataOutputStream(bytes)) {
@@ -66,6 +69,10 @@ sealed interface PersonalDataCommand {
           to.write(new byte[length]);
         }
         case Filled() -> to.writeByte(3);
+        case SetLimits(var limits) -> {
+          to.writeByte(4);
+          limits.writeTo(to);
+        }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -85,14 +92,15 @@ sealed interface PersonalDataCommand {
     try (DataInputStream from = new DataInputStream(new ByteArrayInputStream(bytes))) {
       int format = from.readUnsignedByte();
       int type = from.readUnsignedByte();
-      if (format != FORMAT || type < 1 || type > 3) {
+      if (format != FORMAT || type < 1 || type > 4) {
         throw new UnknownFormatException(
             "a personal data command of format " + format + "." + type);
       }
       return switch (type) {
         case 1 -> new Change(readChanges(from));
         case 2 -> new Fill(from.readBoolean(), from.available());
-        default -> new Filled();
+        case 3 -> new Filled();
+        default -> new SetLimits(PersonalDataLimits.readFrom(from));
       };
     } catch (IOException e) {
       throw new UnreadableException("a truncated personal data command", e);

@@ -10,6 +10,7 @@ import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Change;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Fill;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Filled;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.SetLimits;
 import io.seatkeeper.replication.raft.RaftSettings;
 import io.seatkeeper.replication.time.PeerLivenessWindow;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -53,6 +54,7 @@ public final class PersonalDataLog implements AutoCloseable {
 
   private final Replica replica;
   private final PersonalDataBootstrap bootstrap;
+  private final PersonalDataSizing sizing;
   private final NodeHealth health;
   private final long eraseMillis;
   private final int fillBytes;
@@ -71,12 +73,14 @@ public final class PersonalDataLog implements AutoCloseable {
   public PersonalDataLog(
       Replica replica,
       PersonalDataBootstrap bootstrap,
+      PersonalDataSizing sizing,
       long eraseMillis,
       int entryBytes,
       Scheduler scheduler,
       NodeHealth health) {
     this.replica = replica;
     this.bootstrap = bootstrap;
+    this.sizing = sizing;
     this.eraseMillis = eraseMillis;
     this.fillBytes = Math.min(FILL_BYTES, entryBytes / 2);
     this.health = health;
@@ -163,6 +167,7 @@ public final class PersonalDataLog implements AutoCloseable {
     }
     if (replica.shard().status().leader()) {
       padLogIfDue();
+      updateLimits();
     }
     long now = time.nanos();
     long cleanFrom =
@@ -192,6 +197,19 @@ public final class PersonalDataLog implements AutoCloseable {
       steps++;
       replica.requestSnapshot();
       replica.shard().submit(Request.unkeyed(new Tick())).get();
+    }
+  }
+
+  private void updateLimits() throws InterruptedException, ExecutionException {
+    PersonalDataLimits current =
+        replica.shard().readState(view -> PersonalDataView.of(view).limits());
+    PersonalDataLimits target = sizing.targetLimits().orElse(current);
+    if (!target.equals(current)) {
+      replica.shard().submit(new SetLimits(target).toRequest()).get();
+      LOGGER.info(
+          "Personal data is limited to {} records and {} MiB",
+          target.records(),
+          target.bytes() >> 20);
     }
   }
 

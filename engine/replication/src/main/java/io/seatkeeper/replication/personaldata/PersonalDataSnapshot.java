@@ -19,6 +19,9 @@ import java.util.List;
 final class PersonalDataSnapshot {
   private static final int FORMAT = 1;
 
+  /** Written only for other limits than the default, because earlier builds cannot read it. */
+  private static final int FORMAT_WITH_LIMITS = 2;
+
   private PersonalDataSnapshot() {}
 
   /** An image of the state as it is now, written later. */
@@ -34,9 +37,10 @@ final class PersonalDataSnapshot {
   }
 
   private static byte[] encodeHeader(Progress progress, int records) {
+    boolean withLimits = !progress.limits.equals(PersonalDataLimits.DEFAULT);
     return encodeFields(
         to -> {
-          to.writeInt(FORMAT);
+          to.writeInt(withLimits ? FORMAT_WITH_LIMITS : FORMAT);
           to.writeInt(progress.behaviour);
           to.writeLong(progress.index);
           to.writeLong(progress.position);
@@ -47,6 +51,9 @@ final class PersonalDataSnapshot {
           to.writeLong(progress.dirtySinceWallMillis);
           to.writeLong(progress.dirtySinceFillWallMillis);
           to.writeInt(records);
+          if (withLimits) {
+            progress.limits.writeTo(to);
+          }
         });
   }
 
@@ -81,7 +88,7 @@ final class PersonalDataSnapshot {
     Progress progress = new Progress();
     DataInputStream head = nextFrame(frames);
     int format = head.readInt();
-    if (format != FORMAT) {
+    if (format != FORMAT && format != FORMAT_WITH_LIMITS) {
       throw new UnknownFormatException("personal data of format " + format);
     }
     progress.behaviour = head.readInt();
@@ -97,6 +104,9 @@ final class PersonalDataSnapshot {
     progress.dirtySinceWallMillis = head.readLong();
     progress.dirtySinceFillWallMillis = head.readLong();
     int records = head.readInt();
+    if (format == FORMAT_WITH_LIMITS) {
+      progress.limits = PersonalDataLimits.readFrom(head);
+    }
     PersonalDataTable table = new PersonalDataTable();
     for (int record = 0; record < records; record++) {
       DataInputStream from = nextFrame(frames);

@@ -23,6 +23,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Change;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Fill;
 import io.seatkeeper.replication.personaldata.PersonalDataCommand.Filled;
+import io.seatkeeper.replication.personaldata.PersonalDataCommand.SetLimits;
 import io.seatkeeper.replication.snapshot.FrameWriter;
 import io.seatkeeper.replication.state.ReplicatedState;
 import java.io.IOException;
@@ -35,11 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PersonalDataState implements ReplicatedState {
   public static final int MAX_RECORD_BYTES = 256 * 1024;
-
-  /** Limited because each node holds all records in memory and in each snapshot. */
-  public static final long MAX_TOTAL_BYTES = 256L * 1024 * 1024;
-
-  public static final int MAX_RECORDS = 2_000_000;
 
   /** The number of past commands whose hashes a checkpoint can be verified against. */
   private static final int HASH_HISTORY = 1 << 12;
@@ -67,13 +63,14 @@ public final class PersonalDataState implements ReplicatedState {
   private final long[] pastHashes = new long[HASH_HISTORY];
   private long firstPosition;
 
-  /** The log's position, and the progress of purging. */
+  /** The log's position and limits, and the progress of purging. */
   static final class Progress {
     long index;
     long position;
     long logMillis;
     long wallMillis;
     int behaviour = VersionedFeature.PERSONAL_DATA.sinceVersion();
+    PersonalDataLimits limits = PersonalDataLimits.DEFAULT;
 
     /** The index at which the current padding began; 0 for none. */
     long fillsFrom;
@@ -158,6 +155,10 @@ public final class PersonalDataState implements ReplicatedState {
         }
         yield new Ticked();
       }
+      case SetLimits(var limits) -> {
+        progress.limits = limits;
+        yield new Ticked();
+      }
       case Filled() -> {
         if (progress.fillsFrom > 0) {
           progress.cleanFrom = progress.fillsFrom;
@@ -185,7 +186,8 @@ public final class PersonalDataState implements ReplicatedState {
       bytes += change.bytes().length() - (there == null ? 0 : there.bytes().length());
     }
     boolean grows = bytes > table.totalBytes();
-    return grows && (bytes > MAX_TOTAL_BYTES || table.size() + changes.size() > MAX_RECORDS)
+    PersonalDataLimits limits = progress.limits;
+    return grows && (bytes > limits.bytes() || table.size() + changes.size() > limits.records())
         ? new Refused(Rejection.TOO_MUCH_STATE, "personal data")
         : null;
   }
@@ -219,6 +221,11 @@ public final class PersonalDataState implements ReplicatedState {
 
   long hash() {
     long hash = PersonalDataRecord.mixHash(table.hash(), progress.position);
+    // Earlier builds must arrive at the same hash.
+    if (!progress.limits.equals(PersonalDataLimits.DEFAULT)) {
+      hash = PersonalDataRecord.mixHash(hash, progress.limits.records());
+      hash = PersonalDataRecord.mixHash(hash, progress.limits.bytes());
+    }
     return PersonalDataRecord.mixHash(
         PersonalDataRecord.mixHash(hash, progress.cleanFrom), progress.wallMillis);
   }

@@ -46,6 +46,10 @@ public final class PersonalDataView implements StateMachineProgressView {
     return state.table().totalBytes();
   }
 
+  public PersonalDataLimits limits() {
+    return state.progress().limits;
+  }
+
   /** Nothing that is older than this entry may be on a disk. */
   public long purgeBeforeIndex() {
     return state.progress().cleanFrom;

@@ -2,7 +2,6 @@ package io.seatkeeper.server.metrics;
 
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.personaldata.PersonalDataState;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import java.util.List;
 
@@ -36,8 +35,7 @@ public record LimitUsage(String name, long used, long max, boolean archivable) {
 
   static List<LimitUsage> ofPersonalData(PersonalDataView view) {
     return List.of(
-        new LimitUsage("personal_records", view.size(), PersonalDataState.MAX_RECORDS, false),
-        new LimitUsage(
-            "personal_bytes", view.totalBytes(), PersonalDataState.MAX_TOTAL_BYTES, false));
+        new LimitUsage("personal_records", view.size(), view.limits().records(), false),
+        new LimitUsage("personal_bytes", view.totalBytes(), view.limits().bytes(), false));
   }
 }
