@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.WaitUntilState;
-import io.seatkeeper.systemtests.lab.SlowLink;
+import io.seatkeeper.testbed.faults.SlowLink;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

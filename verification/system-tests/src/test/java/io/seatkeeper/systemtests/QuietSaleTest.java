@@ -7,7 +7,7 @@ import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.systemtests.lab.Balancer;
-import io.seatkeeper.systemtests.lab.SlowLink;
+import io.seatkeeper.testbed.faults.SlowLink;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.InetAddress;

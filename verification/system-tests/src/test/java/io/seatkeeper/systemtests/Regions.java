@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
-import io.seatkeeper.systemtests.lab.SlowLink;
+import io.seatkeeper.testbed.faults.SlowLink;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

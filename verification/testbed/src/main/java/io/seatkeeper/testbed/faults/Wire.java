@@ -1,4 +1,4 @@
-package io.seatkeeper.systemtests.lab;
+package io.seatkeeper.testbed.faults;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package io.seatkeeper.systemtests.lab;
+package io.seatkeeper.testbed.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -1,4 +1,4 @@
-package io.seatkeeper.systemtests.lab;
+package io.seatkeeper.testbed.faults;
 
 import java.io.IOException;
 import java.io.InputStream;
