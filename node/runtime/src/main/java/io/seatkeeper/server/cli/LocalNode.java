@@ -3,6 +3,7 @@ package io.seatkeeper.server.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.storage.DataDirectory;
 import java.io.IOException;
 import java.net.URI;
@@ -174,21 +175,31 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
    * @param settings more lines, which follow the section {@code cluster}
    */
   public void configure(List<LocalNode> all, String settings) throws IOException {
+    configure(all, Locality.DEFAULT.region(), "", settings);
+  }
+
+  /**
+   * {@link #configure(List, String)}, in a region.
+   *
+   * @param cell empty in a cluster without cells
+   */
+  public void configure(List<LocalNode> all, String region, String cell, String settings)
+      throws IOException {
     if (Files.exists(config())) {
       return;
     }
     Files.createDirectories(folder);
-    Files.writeString(config(), configYaml(all) + settings, UTF_8);
+    Files.writeString(config(), configYaml(all, region, cell) + settings, UTF_8);
   }
 
-  private String configYaml(List<LocalNode> all) {
+  private String configYaml(List<LocalNode> all, String region, String cell) {
     return """
     data: '%s'
     host: %s
     port: %d
     node:
       name: %s
-      region: local
+      region: %s%s
     cluster:
       address: %s
       seeds: [%s]
@@ -199,6 +210,8 @@ public record LocalNode(String name, Path folder, String host, int port, int clu
             host,
             port,
             name,
+            region,
+            cell.isEmpty() ? "" : "\n  cell: " + cell,
             address(),
             all.stream().map(LocalNode::address).collect(Collectors.joining(", ")));
   }

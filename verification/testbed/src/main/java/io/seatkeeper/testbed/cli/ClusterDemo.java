@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A demo run on a cluster: sells one event per shard concurrently while nodes are killed. */
-final class ClusterDemo extends Demo {
-  private final LocalCluster cluster;
+sealed class ClusterDemo extends Demo permits RegionsDemo {
+  final LocalCluster cluster;
   private final NodeKillSchedule schedule;
   private @Nullable KilledNode killed;
   private int turn;
@@ -72,9 +72,9 @@ final class ClusterDemo extends Demo {
   void refresh(MultiEventLoadRun sale, Keys keys)
       throws OnSaleException, IOException, InterruptedException {
     SaleProgress progress = sale.progress();
-    String help = "k kills the leader of a shard   q quits";
+
     display.showProgress(
-        progress, options.fans(), ClusterStatusFormatter.formatTable(cluster.status()), help);
+        progress, options.fans(), statusLines(sale), String.join("   ", keyHelp()));
     handleNextKey(sale, keys);
     boolean selling = progress.free() + progress.held() > 0;
     int due =
@@ -86,6 +86,14 @@ final class ClusterDemo extends Demo {
     }
   }
 
+  List<String> statusLines(MultiEventLoadRun sale) {
+    return ClusterStatusFormatter.formatTable(cluster.status());
+  }
+
+  List<String> keyHelp() {
+    return List.of("k kills the leader of a shard", "q quits");
+  }
+
   @Override
   void printClosingLines(LoadReport report, String eventUrl) {
     display.println("  nodes killed: " + kills);
@@ -93,7 +101,7 @@ final class ClusterDemo extends Demo {
       display.println(report.jsonWith("kills", kills));
     } else if (!quit) {
       display.println("The cluster keeps serving " + eventUrl);
-      display.println("k kills the leader of a shard, q quits.");
+      display.println(String.join(", ", keyHelp()) + ".");
     }
   }
 
@@ -126,7 +134,7 @@ final class ClusterDemo extends Demo {
     }
   }
 
-  private boolean kill(LocalClusterStatus.Member member, String which) {
+  final boolean kill(LocalClusterStatus.Member member, String which) {
     long pid = cluster.supervisor(member.name()).kill();
     if (pid == 0) {
       return false;

@@ -41,7 +41,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
    */
   record Options(
       int fans,
-      int shards,
+      int events,
       long seconds,
       boolean exitWhenSoldOut,
       long killEverySeconds,
@@ -65,6 +65,14 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
   abstract @Nullable String createEvent(EventSetup setup, int number)
       throws OnSaleException, InterruptedException;
 
+  /** The nodes that an event's buyers use. */
+  List<URI> urlsFor(String event, List<URI> all) {
+    return all;
+  }
+
+  /** Handles a key that only this kind of demo has. */
+  void handleKey(char key, MultiEventLoadRun sale) {}
+
   /** Runs before the buyers start, unless there is a waiting room. */
   void openSale(String event, Keys keys)
       throws OnSaleException, IOException, InterruptedException {}
@@ -81,7 +89,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
   abstract void printClosingLines(LoadReport report, String eventUrl);
 
   /**
-   * Creates one event per shard, sells them and returns the exit code.
+   * Creates the events, sells them and returns the exit code.
    *
    * @param front the URL for browsers
    * @param folderTerm the term for the data directory in error messages
@@ -100,10 +108,12 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
             options.waitingRoom() ? DemoWaitingRoom.CONNECTIONS : OnSaleOptions.ONE_EACH,
             1,
             options.history());
-    try (MultiEventLoadRun sale = MultiEventLoadRun.open(saleOptions, events)) {
+    try (MultiEventLoadRun sale =
+        MultiEventLoadRun.open(saleOptions, events, event -> urlsFor(event, urls))) {
       int fansEach = options.fans() / events.size();
       for (String event : events) {
-        display.println("Watch it sell out: " + front + "/e/" + event + "#fans=" + fansEach);
+        URI page = urlsFor(event, List.of(front)).getFirst();
+        display.println("Watch it sell out: " + page + "/e/" + event + "#fans=" + fansEach);
       }
       if (options.waitingRoom()) {
         display.println(DemoWaitingRoom.invitationText(options.fans()));
@@ -130,7 +140,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
     List<String> events = new ArrayList<>();
     try (EventSetup setup = new EventSetup(urls, secretKey)) {
       setup.importDrawing(CHART, drawing);
-      for (int number = 1; events.size() < options.shards(); number++) {
+      for (int number = 1; events.size() < options.events(); number++) {
         if (number > MAX_EVENT_NUMBER) {
           throw new OnSaleException(
               "The " + folderTerm + " holds too many demo events. Use another one.");
@@ -173,6 +183,8 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
       quit = true;
     } else if (key == 'k') {
       killNode(sale);
+    } else {
+      handleKey(key, sale);
     }
     checkNodes(sale);
   }

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
           + " seconds: watch the map sell out, and try to get two seats on the event's page.",
       "While it runs, press k to kill the node with SIGKILL and restart it, or q to quit.",
       "With --nodes, it runs a cluster on this machine and sells one event per shard concurrently;"
-          + " k then kills each shard's leader in turn."
+          + " k then kills each shard's leader in turn.",
+      "With --regions 2, it sells a tour on two cells; c then cuts or heals the link between them."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
@@ -67,8 +68,8 @@ public final class DemoCommand implements Callable<Integer> {
   @Option(
       names = "--seconds",
       description =
-          "Target time to sell out (default: 60). With --exit-when-sold-out, the time limit"
-              + " (default: 300).")
+          "Target time to sell out (default: 60 per region). With --exit-when-sold-out, the time"
+              + " limit (default: 300).")
   private @Nullable Long seconds;
 
   @Option(
@@ -91,6 +92,14 @@ public final class DemoCommand implements Callable<Integer> {
       defaultValue = "1",
       description = "Number of nodes (default: ${DEFAULT-VALUE}).")
   private int nodes;
+
+  @Option(
+      names = "--regions",
+      defaultValue = "1",
+      description =
+          "Number of regions, 1 or 2. With 2, each has a cell of one node, behind a slow link"
+              + " (default: ${DEFAULT-VALUE}).")
+  private int regions;
 
   @Option(
       names = "--shards",
@@ -130,9 +139,22 @@ public final class DemoCommand implements Callable<Integer> {
     int crowd = fans != null ? fans : waitingRoom ? DemoWaitingRoom.USUAL_FANS : USUAL_FANS;
     NumberBounds.check("--fans", crowd, 1, 100_000);
     NumberBounds.check("--port", port == null ? USUAL_PORT : port, 1, 65_535);
-    long limit = exitWhenSoldOut ? MAX_SECONDS : PACE_SECONDS;
+    NumberBounds.check("--regions", regions, 1, RegionsDemo.REGIONS.size());
+    long limit = exitWhenSoldOut ? MAX_SECONDS : PACE_SECONDS * regions;
     NumberBounds.check("--seconds", seconds == null ? limit : seconds, 1, 86_400);
     int shardCount = shards == null ? 1 : shards;
+    if (regions > 1
+        && (nodes != 1
+            || shards != null
+            || killEvery != null
+            || data != null
+            || pages != null
+            || waitingRoom)) {
+      throw new CommandException(
+          ExitCode.USAGE,
+          "--regions cannot be combined with --nodes, --shards, --kill-every, --data, --pages or"
+              + " --waiting-room.");
+    }
     if (nodes > 1) {
       if (pages != null) {
         throw new CommandException(ExitCode.USAGE, "--pages is for a single node.");
@@ -147,7 +169,7 @@ public final class DemoCommand implements Callable<Integer> {
     Demo.Options options =
         new Demo.Options(
             crowd,
-            shardCount,
+            regions > 1 ? RegionsDemo.CITIES.size() : shardCount,
             seconds == null ? limit : seconds,
             exitWhenSoldOut,
             killEvery == null ? 0 : killEvery,
@@ -160,13 +182,16 @@ public final class DemoCommand implements Callable<Integer> {
   private int runDemo(Demo.Options options, NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
     int chosenPort = port == null ? FreePort.preferring(USUAL_PORT) : port;
+    if (regions > 1) {
+      return RegionsDemo.runTour(loadChart(), options, launcher, chosenPort);
+    }
     Path temporary = nodes == 1 ? launcher.folder().resolve("data") : launcher.folder();
     Path folder = data == null ? temporary : data.toAbsolutePath();
     if (nodes == 1) {
       return new SingleNodeDemo(loadChart(), options, launcher, chosenPort, folder, pages).run();
     }
     LocalCluster.Options layout =
-        new LocalCluster.Options(nodes, options.shards(), true, chosenPort, folder);
+        new LocalCluster.Options(nodes, options.events(), true, chosenPort, folder);
     return ClusterDemo.run(loadChart(), options, launcher, layout);
   }
 

@@ -85,12 +85,35 @@ public final class EventSetup implements AutoCloseable {
    */
   public boolean createEvent(String event, String chart, String name, boolean draft)
       throws OnSaleException, InterruptedException {
+    return wasCreated(post("/v1/events", newEvent(event, chart, name, draft).encode()));
+  }
+
+  /** Like {@link #createEvent}, with a home region. Waits for a cell that is still joining. */
+  public boolean createEventIn(String region, String event, String chart, String name)
+      throws OnSaleException, InterruptedException {
+    String body = newEvent(event, chart, name, false).put("region", region).encode();
+    long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SHOWN_MILLIS);
+    while (true) {
+      FinalReply reply = post("/v1/events", body);
+      if (reply.ok()
+          || !reply.body().contains("/region")
+          || System.nanoTime() - deadlineNanos > 0) {
+        return wasCreated(reply);
+      }
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  private static JsonObject newEvent(String event, String chart, String name, boolean draft) {
     JsonObject body = new JsonObject().put("key", event).put("chart", chart).put("name", name);
     if (draft) {
       // Not said otherwise: nodes of a build from before drafts can be rehearsed with, too.
       body.put("draft", true);
     }
-    FinalReply reply = post("/v1/events", body.encode());
+    return body;
+  }
+
+  private static boolean wasCreated(FinalReply reply) throws OnSaleException {
     if (!reply.ok() && !reply.code().equals("EVENT_EXISTS")) {
       throw new OnSaleException("The event was refused: " + describeProblem(reply));
     }

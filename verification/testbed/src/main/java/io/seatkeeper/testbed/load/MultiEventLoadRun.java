@@ -1,11 +1,15 @@
 package io.seatkeeper.testbed.load;
 
+import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 
 /**
  * Concurrent load runs against several events, with combined results.
@@ -31,12 +35,19 @@ public final class MultiEventLoadRun implements AutoCloseable {
    */
   public static MultiEventLoadRun open(OnSaleOptions options, List<String> events)
       throws OnSaleException, InterruptedException {
+    return open(options, events, _ -> options.urls());
+  }
+
+  /** Like {@link #open(OnSaleOptions, List)}, where each event's buyers use only some nodes. */
+  public static MultiEventLoadRun open(
+      OnSaleOptions options, List<String> events, Function<String, List<URI>> urlsByEvent)
+      throws OnSaleException, InterruptedException {
     MultiEventLoadRun opened = new MultiEventLoadRun(new LinkedHashMap<>());
     try {
       // All events' fans together open no more than one process can.
       OnSaleOptions possible =
           options.withMaxConnections(SimulatedBuyerPool.maxConnections(options.urls().size()));
-      for (OnSaleOptions each : possible.splitByEvent(events)) {
+      for (OnSaleOptions each : possible.splitByEvent(events, urlsByEvent)) {
         if (opened.sales.containsKey(each.event())) {
           throw new OnSaleException("The event " + each.event() + " is named twice. Name it once.");
         }
@@ -104,10 +115,15 @@ public final class MultiEventLoadRun implements AutoCloseable {
   }
 
   public SaleProgress progress() {
+    return progressOf(sales.keySet());
+  }
+
+  public SaleProgress progressOf(Collection<String> events) {
+    List<OnSaleLoadRun> runs =
+        events.stream().map(event -> Objects.requireNonNull(sales.get(event))).toList();
     LoadStatistics statistics = new LoadStatistics();
-    sales.values().forEach(onSaleLoadRun -> statistics.add(onSaleLoadRun.statistics()));
-    return SaleProgress.sum(
-        sales.values().stream().map(OnSaleLoadRun::progress).toList(), statistics);
+    runs.forEach(run -> statistics.add(run.statistics()));
+    return SaleProgress.sum(runs.stream().map(OnSaleLoadRun::progress).toList(), statistics);
   }
 
   /** See {@link OnSaleLoadRun#expectOutage}. */

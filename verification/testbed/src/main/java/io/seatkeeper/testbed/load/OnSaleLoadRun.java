@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.load;
 
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -36,6 +37,7 @@ public final class OnSaleLoadRun implements AutoCloseable {
 
   private final OnSaleOptions options;
   private final String runName;
+  private final String holdTokensPath;
   private final SimulatedBuyerPool simulatedBuyerPool;
   private final ConnectionPool watching;
   private final RetryingCaller caller;
@@ -61,6 +63,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
     LoadHttpResponse chart = fetch(event + "/chart");
     // Every owner is named only to the secret key: asking for one tells whether the key is right.
     fetch(event + "/owners?limit=1");
+    // The route without an event waits for all cells, but it is the only one that old builds have.
+    this.holdTokensPath = (isInCell(event) ? event : "/v1") + "/hold-tokens/";
     this.queue = QueuePoller.startIfEnabled(watching, event);
     this.buyerPacer = queue == null ? newPacer() : BuyerPacer.atWaitingRoom(options.fans());
     ClientVenueModel venue = ChartResponseParser.parse(chart.body());
@@ -137,6 +141,11 @@ public final class OnSaleLoadRun implements AutoCloseable {
     return response;
   }
 
+  private boolean isInCell(String eventPath) throws IOException, InterruptedException {
+    LoadHttpResponse response = watching.exchange(LoadHttpRequest.get(eventPath)).response();
+    return response.status() == 200 && new JsonObject(response.body()).containsKey("cell");
+  }
+
   private static String formatUrls(OnSaleOptions options) {
     return String.join(", ", options.urls().stream().map(URI::toString).toList());
   }
@@ -206,7 +215,16 @@ public final class OnSaleLoadRun implements AutoCloseable {
   private SimulatedBuyer.Sale sharedBuyerState() {
     SeatChooser chooser = new SeatChooser(poller.venue(), options.favour());
     return new SimulatedBuyer.Sale(
-        poller, chooser, buyerPacer, buyerProfile(), ledger, newest, statistics, history, queue);
+        poller,
+        chooser,
+        buyerPacer,
+        buyerProfile(),
+        ledger,
+        newest,
+        statistics,
+        history,
+        holdTokensPath,
+        queue);
   }
 
   private long holdMillis() {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,14 +85,19 @@ public record OnSaleOptions(
    * with the event's key.
    */
   public List<OnSaleOptions> splitByEvent(List<String> events) {
+    return splitByEvent(events, _ -> urls);
+  }
+
+  List<OnSaleOptions> splitByEvent(List<String> events, Function<String, List<URI>> urlsByEvent) {
     if (events.size() == 1) {
-      return List.of(copyWith(events.getFirst(), urls, fans, connections, seed, history));
+      String only = events.getFirst();
+      return List.of(copyWith(only, urlsByEvent.apply(only), fans, connections, seed, history));
     }
     List<OnSaleOptions> runs = new ArrayList<>();
     for (int number = 0; number < events.size(); number++) {
-      List<URI> rotated = new ArrayList<>(urls);
-      Collections.rotate(rotated, -number);
       String name = events.get(number);
+      List<URI> rotated = new ArrayList<>(urlsByEvent.apply(name));
+      Collections.rotate(rotated, -number);
       runs.add(
           copyWith(
               name,

@@ -48,6 +48,7 @@ final class SimulatedBuyer implements Runnable {
       NewestCausalToken newest,
       LoadStatistics statistics,
       HistoryRecorder history,
+      String holdTokensPath,
       @Nullable QueuePoller queue) {}
 
   /** A hold, with its deadline on this machine's clock. */
@@ -271,7 +272,7 @@ final class SimulatedBuyer implements Runnable {
   }
 
   private void endToken(ActiveHold held) throws InterruptedException {
-    FinalReply reply = call(LoadHttpRequest.delete("/v1/hold-tokens/" + held.token()));
+    FinalReply reply = call(LoadHttpRequest.delete(sale.holdTokensPath() + held.token()));
     sale.statistics().recordOutcome(reply);
     sale.history()
         .endRequest(historyRequest("end", "", held.token(), "", held.places()), List.of(), reply);
