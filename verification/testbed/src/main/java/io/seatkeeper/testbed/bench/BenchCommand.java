@@ -7,6 +7,7 @@ import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
 import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
+import io.seatkeeper.testbed.purchase.TourBenchCommand;
 import io.seatkeeper.testbed.years.YearsBenchCommand;
 import java.util.Locale;
 import java.util.Objects;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
       ComparisonBenchCommand.class,
       PurchaseBenchCommand.class,
       ScaleBenchCommand.class,
+      TourBenchCommand.class,
       WatchersBenchCommand.class,
       YearsBenchCommand.class
     },

@@ -6,6 +6,7 @@ import io.seatkeeper.testbed.bench.OverloadReport.Phase;
 import io.seatkeeper.testbed.harness.BenchNode;
 import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.harness.NodeMemoryProbe;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.OpenLoopLoadGenerator;

@@ -8,6 +8,7 @@ import io.seatkeeper.testbed.comparison.BaselineHttpPeer;
 import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.harness.BenchNode;
 import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.harness.NodeMemoryProbe;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;

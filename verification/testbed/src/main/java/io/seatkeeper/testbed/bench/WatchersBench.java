@@ -10,6 +10,7 @@ import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.AdminCommandResult;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.harness.NodeMemoryProbe;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.load.SimulatedMapWatchers;

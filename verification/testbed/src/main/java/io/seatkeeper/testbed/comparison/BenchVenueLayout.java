@@ -17,7 +17,7 @@ public enum BenchVenueLayout {
   GONE("gone");
 
   public static final int SEATS = 50_000;
-  static final int SEATS_A_ROW = 100;
+  public static final int SEATS_A_ROW = 100;
 
   private final String key;
 
@@ -36,8 +36,13 @@ public enum BenchVenueLayout {
   }
 
   public static byte[] chartJson() {
+    return chartJson(SEATS);
+  }
+
+  /** The first whole rows of the same venue. */
+  public static byte[] chartJson(int size) {
     JsonArray rows = new JsonArray();
-    for (int row = 0; row < SEATS / SEATS_A_ROW; row++) {
+    for (int row = 0; row < size / SEATS_A_ROW; row++) {
       JsonArray seats = new JsonArray();
       for (int seat = 0; seat < SEATS_A_ROW; seat++) {
         seats.add(

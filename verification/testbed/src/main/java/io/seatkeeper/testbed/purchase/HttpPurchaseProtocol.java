@@ -74,6 +74,12 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
                   key + "\"card\":{\"number\":\"4242424242424242\"}}",
                   step,
                   purchase);
+          case WAIT ->
+              formatRequest(
+                  "POST " + event + "/waiting-list/entries",
+                  "{\"quantity\":2,\"mail\":\"fan." + purchase.number + "@example.org\"}",
+                  step,
+                  purchase);
           case TICKETS ->
               ("GET " + order + "/tickets?key=" + purchase.orderKey + headers)
                   + ("seatkeeper-token: " + purchase.causalToken + "\r\n\r\n");

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.purchase;
 
 import io.seatkeeper.testbed.driver.ClosedLoopDriver;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
@@ -29,16 +30,26 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
   private long progressNanos;
 
   PurchaseLoad(PurchaseTarget target, int clients) throws IOException {
-    this.protocol = target.protocol();
+    this(
+        target.system().toString(),
+        target.address(),
+        target.protocol(),
+        clients,
+        Math.min(clients, target.maxConnections()));
+  }
+
+  PurchaseLoad(
+      String name,
+      InetSocketAddress address,
+      PurchaseProtocol protocol,
+      int clients,
+      int connections)
+      throws IOException {
+    this.protocol = protocol;
     this.clients = clients;
     this.driver =
         new ClosedLoopDriver<>(
-            target.system().toString(),
-            List.of(target.address()),
-            Math.min(clients, target.maxConnections()),
-            protocol::handshake,
-            protocol.parser(),
-            this);
+            name, List.of(address), connections, protocol::handshake, protocol.parser(), this);
   }
 
   /**

@@ -16,7 +16,9 @@ enum PurchaseStep {
   /** Sent by the server. */
   MAIL,
   /** Ends a hold instead of a purchase. */
-  RELEASE;
+  RELEASE,
+  /** Not part of a purchase: joins the waiting list, with a secret key. */
+  WAIT;
 
   static final List<PurchaseStep> UP_TO_PAYMENT = List.of(TOKEN, HOLD, ORDER, BUYER, PAYMENT);
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.bench;
+package io.seatkeeper.testbed.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Measures the memory usage of a node's process from outside the process. */
-final class NodeMemoryProbe {
+public final class NodeMemoryProbe {
   private static final long TIMEOUT_SECONDS = 30;
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
 
@@ -21,13 +21,13 @@ final class NodeMemoryProbe {
 
   private NodeMemoryProbe() {}
 
-  static long residentBytes(long pid) throws IOException {
+  public static long residentBytes(long pid) throws IOException {
     return sumMatchedBytes(
         RESIDENT, Files.readString(Path.of("/proc", String.valueOf(pid), "status")));
   }
 
   /** Forces a collection with {@code jcmd}. */
-  static long liveHeapBytes(long pid) throws IOException, InterruptedException {
+  public static long liveHeapBytes(long pid) throws IOException, InterruptedException {
     jcmd(pid, "GC.run");
     return sumMatchedBytes(USED, jcmd(pid, "GC.heap_info"));
   }
