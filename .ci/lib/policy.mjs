@@ -82,6 +82,7 @@ export const SEED_BLOCKS = [
   { name: 'seeds/moving-group', of: 'simulation/MovingGroupTest', method: 'shouldAnswerAsIfTheGroupHadNeverMoved', option: '-Dseatkeeper.seeds=100' },
   { name: 'seeds/backup-damage', of: 'runtime/BackupDamageTest', method: 'shouldRestoreEverythingOrReportTheLoss', option: '-Dseatkeeper.seeds=2000' },
   { name: 'seeds/api-model-1', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },
+  { name: 'seeds/cell-model', of: 'system-tests/CellModelTest', method: 'shouldGiveTheSameAnswersAsOneCell', option: '-Dseatkeeper.model.seeds=10' },
   { name: 'seeds/api-model-2', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },
 ];
 

@@ -355,23 +355,11 @@ class CellsTest {
   }
 
   @Test
-  void shouldRejectWhatWouldSeeOnlyOneCell() {
-    succeeded(createIn(eu, "divided", "america"));
-
-    assertThat(us.get("/v1/sales.sqlite").code()).isEqualTo("NOT_ACROSS_CELLS");
-    assertThat(
-            eu.routes().stream()
-                .filter(route -> route.cells() == CellRouting.Fixed.UNDIVIDED)
-                .map(Route::template))
-        .as("the limits in docs/operators/cells.md")
-        .containsExactlyInAnyOrder(
-            "/v1/sales.sqlite",
-            "/v1/receipts.csv",
-            "/v1/receipts.xlsx",
-            "/v1/marketing-consents.csv",
-            "/v1/marketing-consents.xlsx",
-            "/v1/real-workspace",
-            "/v1/charts/{chart}/unused-versions");
+  void shouldServeEveryRouteAcrossCells() {
+    assertThat(eu.allRoutes())
+        .filteredOn(route -> route.cells() == CellRouting.Fixed.UNDIVIDED)
+        .map(Route::template)
+        .isEmpty();
   }
 
   @Test

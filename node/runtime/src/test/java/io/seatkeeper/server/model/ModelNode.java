@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,7 @@ final class ModelNode implements AutoCloseable {
   final Set<String> toldToResynchronise = ConcurrentHashMap.newKeySet();
 
   private final HttpServer shop;
+  private final UnaryOperator<ClusterConfig> network;
   private final String edgeAddress = "127.0.0.1:" + FreePort.any();
   private final PaymentSettings payments;
   private final Path directory;
@@ -77,6 +79,14 @@ final class ModelNode implements AutoCloseable {
   private int restores;
 
   ModelNode(Path directory, int shards) throws IOException {
+    this(directory, shards, UnaryOperator.identity());
+  }
+
+  /**
+   * @param network may put a link between the nodes
+   */
+  ModelNode(Path directory, int shards, UnaryOperator<ClusterConfig> network) throws IOException {
+    this.network = network;
     shop = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     shop.createContext("/", this::receive);
     shop.start();
@@ -87,7 +97,8 @@ final class ModelNode implements AutoCloseable {
         data ->
             TestServer.config(data)
                 .withNode(
-                    TestServer.stableMember(data, ClusterConfig.of("n1", address, List.of(address)))
+                    TestServer.stableMember(
+                            data, network.apply(ClusterConfig.of("n1", address, List.of(address))))
                         .withTime(time))
                 .withMail(post.settings("https://tickets.example"));
     ServerConfig config = configs.apply(directory.resolve("data-0"));
@@ -265,12 +276,15 @@ final class ModelNode implements AutoCloseable {
   private ServerConfig edgeConfig(Path data) {
     ServerConfig usual = configs.apply(data);
     ClusterConfig cluster =
-        ClusterConfig.of("n2", edgeAddress, Objects.requireNonNull(usual.node().cluster()).seeds())
+        network
+            .apply(
+                ClusterConfig.of(
+                    "n2", edgeAddress, Objects.requireNonNull(usual.node().cluster()).seeds()))
             .standing(new Locality("far", "", "edge"), true);
     return usual.withNode(TestServer.stableMember(data, cluster).withTime(server.time()));
   }
 
-  private void awaitCells() {
+  void awaitCells() {
     for (TestServer node : edge == null ? List.<TestServer>of() : List.of(server, edge)) {
       Until.holds(
           "the cells are connected",

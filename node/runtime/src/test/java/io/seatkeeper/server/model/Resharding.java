@@ -12,7 +12,7 @@ final class Resharding {
   private static final int MAX_SHARDS = 4;
 
   /** A restore shifts a point that is within a second of a move. */
-  private static final Duration MARGIN = Duration.ofMillis(1_500);
+  static final Duration MARGIN = Duration.ofMillis(1_500);
 
   private Resharding() {}
 
@@ -41,9 +41,13 @@ final class Resharding {
     }
   }
 
+  static String otherCell(Run run, String event) {
+    return run.node.homeOf(event).equals(run.node.server()) ? "edge" : "default";
+  }
+
   static void moveToOtherCell(Run run) {
     String event = run.pick(run.ledger.events).key;
-    String cell = run.node.homeOf(event).equals(run.node.server()) ? "edge" : "default";
+    String cell = otherCell(run, event);
     run.log.add("  " + event + " to the cell " + cell);
     run.node.entry().moveToCell(EventDirectory.groupOf(event), cell);
     run.node.advance(MARGIN);

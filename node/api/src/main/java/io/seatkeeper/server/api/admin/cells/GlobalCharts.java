@@ -2,9 +2,11 @@ package io.seatkeeper.server.api.admin.cells;
 
 import io.seatkeeper.core.codec.VenueCodec;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
 import java.util.List;
@@ -73,8 +75,14 @@ final class GlobalCharts implements GlobalData {
 
   @Override
   public void remove(Item item) throws InterruptedException {
-    sender.send(
-        catalogue, new Command.RemoveChartVersion(item.workspace(), keyOf(item), versionOf(item)));
+    // An event may have started to use it just after the primary cell checked.
+    var _ =
+        OrderOperations.tryRun(
+            () ->
+                sender.send(
+                    catalogue,
+                    new Command.RemoveChartVersion(item.workspace(), keyOf(item), versionOf(item))),
+            Rejection.CHART_VERSION_IN_USE);
   }
 
   private static String keyOf(Item item) {

@@ -194,7 +194,11 @@ public final class SeatsioEvents {
   /** Looks only in this cell. */
   @Nullable EventMetadata findOrNull(String workspace, String outer) {
     SeatsioHomes.Match match = homes.findLocal(workspace, outer);
-    return match == null ? null : events.find(WorkspaceScope.of(workspace), match.key());
+    if (match == null) {
+      return null;
+    }
+    homes.requireNotPaused(match);
+    return events.find(WorkspaceScope.of(workspace), match.key());
   }
 
   EventMetadata findByNativeKey(String workspace, String key) {

@@ -259,4 +259,8 @@ final class SeatsioHomes {
       return outer;
     }
   }
+
+  void requireNotPaused(Match match) {
+    homes.requireNotPaused(match.key);
+  }
 }

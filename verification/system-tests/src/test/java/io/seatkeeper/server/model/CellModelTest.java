@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The API model on two cells, between which the events move. */
+/** The API model on two cells, with moves between them, a cut, and restores of both. */
 @Tag("integration")
 class CellModelTest {
   private static final Operation MOVE =
@@ -30,13 +30,15 @@ class CellModelTest {
     long end = seed + Integer.getInteger("seatkeeper.model.seeds", 1);
     Map<Long, String> faults = new TreeMap<>();
     while (seed < end) {
-      try (ModelNode node =
-          new ModelNode(directory.resolve("node-" + seed), 1 + Math.floorMod(seed, 2))) {
+      try (CellLinks links = new CellLinks();
+          ModelNode node =
+              new ModelNode(
+                  directory.resolve("node-" + seed), 1 + Math.floorMod(seed, 2), links::connect)) {
         node.addEdgeCell();
         do {
           Run run = new Run(node, Duration.ofSeconds(60));
           try {
-            assertThat(withMoves(seed).play(run)).isEmpty();
+            assertThat(withMoves(seed, links).play(run)).isEmpty();
           } catch (AssertionError | RuntimeException e) {
             faults.put(seed, e + "\n" + String.join("\n", run.log));
             System.out.println("Seed " + seed + ": " + faults.get(seed));
@@ -48,12 +50,15 @@ class CellModelTest {
     assertThat(faults).as("faults by seed").isEmpty();
   }
 
-  private static Scenario withMoves(long seed) {
+  private static Scenario withMoves(long seed, CellLinks links) {
     Scenario scenario = Scenario.of(seed);
     List<Step> steps = new ArrayList<>(scenario.steps());
     SplittableRandom random = new SplittableRandom(~seed);
     for (int move = 0; move < MOVES; move++) {
-      steps.add(random.nextInt(steps.size() + 1), new Step(MOVE, random.nextLong()));
+      steps.add(
+          random.nextInt(steps.size() + 1),
+          new Step(
+              move == 0 ? new Operation("cut", 0, links::cutDuringMove) : MOVE, random.nextLong()));
     }
     return new Scenario(scenario.fixture(), steps);
   }
