@@ -66,7 +66,7 @@ public final class DeletedEventDocuments {
    *
    * @throws io.seatkeeper.server.problem.ProblemException if a till is open
    */
-  public void requireDeletable(EventMetadata event) {
+  public void requireDeletable(EventMetadata event) throws InterruptedException {
     tills.requireClosed(event);
   }
 

@@ -48,7 +48,13 @@ public final class PaymentsFeature extends ApiFeature {
     OnlineBookingRule online =
         new OnlineBookingRule(checkoutSettings, eventDetails, paymentMethods);
     onlineSale.setRule(online::closureAt, online::changeCount);
-    tills = new TillStore(context.shards(), context.orderIndex(), context.stores(), context.time());
+    tills =
+        new TillStore(
+            context.shards(),
+            context.cells(),
+            context.orderIndex(),
+            context.stores(),
+            context.time());
     addRoutes(
         new EventCancellationEndpoints(context.events(), cancellations, context.time()).routes());
     addRoutes(

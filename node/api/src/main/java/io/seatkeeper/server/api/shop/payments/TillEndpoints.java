@@ -29,6 +29,7 @@ import io.seatkeeper.server.api.shop.payments.TillRequests.TillRefund;
 import io.seatkeeper.server.api.shop.payments.TillRequests.Tills;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.OfflinePayment;
@@ -73,14 +74,16 @@ public final class TillEndpoints {
             .returning(201, Till.class)
             .handle(this::open),
         Route.post(PATH + "/{till}/payments", WORKSPACE, SECRET)
-            .routedTo(PRIMARY)
+            .routedTo(
+                CellRouting.homeOf(exchange -> List.of(exchange.body(TillPayment.class).event())))
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .accepting(TillPayment.class)
             .returning(200, Order.class)
             .handle(this::pay),
         Route.post(PATH + "/{till}/refunds", WORKSPACE, SECRET)
-            .routedTo(PRIMARY)
+            .routedTo(
+                CellRouting.homeOf(exchange -> List.of(exchange.body(TillRefund.class).event())))
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .accepting(TillRefund.class)
@@ -104,14 +107,14 @@ public final class TillEndpoints {
         .handle(exchange -> listPage(exchange, open));
   }
 
-  private ApiResponse listPage(Exchange exchange, boolean open) {
+  private ApiResponse listPage(Exchange exchange, boolean open) throws InterruptedException {
     String workspace = exchange.credential().workspace();
     int limit = (int) exchange.query("limit", 1, MAX_PAGE_SIZE, PAGE);
     TillPage page = tills.listPage(workspace, open, exchange.query(Route.AFTER), limit);
     return ApiResponse.json(200, page);
   }
 
-  private ApiResponse list(Exchange exchange) {
+  private ApiResponse list(Exchange exchange) throws InterruptedException {
     return ApiResponse.json(200, new Tills(tills.listAll(exchange.credential().workspace())));
   }
 

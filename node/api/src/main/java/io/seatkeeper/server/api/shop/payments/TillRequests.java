@@ -65,6 +65,10 @@ public final class TillRequests {
       long counted,
       @Nullable TillSums sums) {
     static final KeptTill NONE = new KeptTill("", "", 0, "", null, 0, null);
+
+    KeptTill withSums(TillSums total) {
+      return new KeptTill(name, currency, change, openedAt, closedAt, counted, total);
+    }
   }
 
   /** A till's exclusive claim to collect the payment of an order placed elsewhere. */

@@ -1,18 +1,18 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import io.seatkeeper.core.command.Command.PaperCommand;
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.api.shop.payments.TillRequests.Collected;
 import io.seatkeeper.server.api.shop.payments.TillRequests.KeptTill;
@@ -20,6 +20,9 @@ import io.seatkeeper.server.api.shop.payments.TillRequests.NewTill;
 import io.seatkeeper.server.api.shop.payments.TillRequests.Till;
 import io.seatkeeper.server.api.shop.payments.TillRequests.TillPage;
 import io.seatkeeper.server.api.shop.payments.TillRequests.TillSums;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -31,15 +34,19 @@ import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Stores the tills of workspaces, from opening to cashing up. */
+/**
+ * Stores the tills of workspaces, from opening to cashing up. The primary cell opens and closes
+ * them; every other cell sells with its copy.
+ */
 public final class TillStore {
 
   public static final DocumentKind<KeptTill> TILLS =
@@ -48,7 +55,7 @@ public final class TillStore {
           KeptTill.class,
           KeptTill.NONE,
           new DocumentOwner.Workspace(),
-          Location.CELL,
+          Location.GLOBAL,
           OnGoLive.SKIP_TILLS,
           OnRestore.KEEP_LATEST,
           Archiving.NEVER,
@@ -66,34 +73,47 @@ public final class TillStore {
           Archiving.NEVER,
           QuotaClass.NORMAL);
 
-  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
-
   private final TimeSource time;
-  private final ShardRouter shards;
+  private final Cells cells;
+  private final CellCall<TillId, KeptTill> lookup;
+  private final CellCall<TillId, Empty> recount;
+  private final ClusterTillTotals clusterTotals;
   private final DocumentStore<KeptTill> tills;
   private final DocumentStore<Collected> collected;
   private final TillTotals totals;
   private final TillIndex index;
 
-  TillStore(ShardRouter shards, OrderIndex orderIndex, DocumentStores stores, TimeSource time) {
-    this.shards = shards;
+  @Json
+  record TillId(String workspace, String id) {}
+
+  TillStore(
+      ShardRouter shards,
+      Cells cells,
+      OrderIndex orderIndex,
+      DocumentStores stores,
+      TimeSource time) {
+    this.cells = cells;
     this.time = time;
     this.tills = stores.of(TILLS);
     this.collected = stores.of(COLLECTED);
     this.totals = new TillTotals(orderIndex, collected);
     this.index = new TillIndex(orderIndex, tills);
+    this.clusterTotals = new ClusterTillTotals(shards, cells, totals, tills, time);
+    this.lookup =
+        cells.define("till", TillId.class, KeptTill.class, till -> find(till.workspace, till.id));
+    this.recount = cells.define("till-recount", TillId.class, Empty.class, this::storeTotals);
   }
 
   /** All tills, the latest first. */
-  List<Till> listAll(String workspace) {
-    return tills.list(workspace).values().stream()
-        .map(this::toBody)
+  List<Till> listAll(String workspace) throws InterruptedException {
+    return toBodies(workspace, tills.list(workspace).values()).stream()
         .sorted(Comparator.comparing(Till::openedAt).reversed())
         .toList();
   }
 
   /** See {@link TillIndex#listPage}. */
-  TillPage listPage(String workspace, boolean open, @Nullable String after, int limit) {
+  TillPage listPage(String workspace, boolean open, @Nullable String after, int limit)
+      throws InterruptedException {
     List<String> ids = index.listPage(workspace, open, after, limit + 1);
     List<Till> items = loadTills(workspace, ids.stream().limit(limit).toList());
     String next =
@@ -103,13 +123,19 @@ public final class TillStore {
     return new TillPage(items, next);
   }
 
-  /** The tills that were open at some time between two others, the earliest first. */
-  public List<Till> openBetween(String workspace, Instant from, Instant until) {
-    return loadTills(workspace, index.openBetween(workspace, from, until));
+  /**
+   * This cell's part of the tills that were open at some time between two others, the earliest
+   * first. The primary cell reports them all.
+   */
+  public List<Till> openBetween(String workspace, Instant from, Instant until)
+      throws InterruptedException {
+    return cells.directory().isPrimary()
+        ? loadTills(workspace, index.openBetween(workspace, from, until))
+        : List.of();
   }
 
-  private List<Till> loadTills(String workspace, List<String> ids) {
-    return ids.stream().map(id -> toBody(tills.get(workspace, id))).toList();
+  private List<Till> loadTills(String workspace, List<String> ids) throws InterruptedException {
+    return toBodies(workspace, ids.stream().map(id -> tills.get(workspace, id)).toList());
   }
 
   /**
@@ -120,12 +146,32 @@ public final class TillStore {
     return collection == null ? PaymentMethodName.of(order) : collection.way();
   }
 
-  private Till toBody(Versioned<KeptTill> kept) {
-    TillSums settled = kept.record().sums();
-    return toBody(
-        kept.name(),
-        kept.record(),
-        settled == null ? totals.sumForTill(kept.workspace(), kept.name()) : settled);
+  private List<Till> toBodies(String workspace, Collection<Versioned<KeptTill>> stored)
+      throws InterruptedException {
+    Map<String, TillSums> running =
+        clusterTotals.sum(
+            workspace,
+            stored.stream()
+                .filter(each -> each.record().sums() == null)
+                .map(Versioned::name)
+                .toList());
+    return stored.stream()
+        .map(
+            each ->
+                toBody(
+                    each.name(),
+                    each.record(),
+                    Objects.requireNonNullElse(
+                        each.record().sums(), running.getOrDefault(each.name(), TillSums.NONE))))
+        .toList();
+  }
+
+  /** Returns {@link KeptTill#NONE} for an unknown till. A copy may lack one that is new. */
+  private KeptTill find(String workspace, String id) throws InterruptedException {
+    Versioned<KeptTill> stored = tills.get(workspace, id);
+    return stored.revision() != 0 || cells.directory().isPrimary()
+        ? stored.record()
+        : lookup.onPrimary(new TillId(workspace, id));
   }
 
   private static Till toBody(String id, KeptTill till, TillSums sums) {
@@ -169,22 +215,21 @@ public final class TillStore {
    *
    * @throws ProblemException otherwise
    */
-  void requireOpen(String workspace, String id, String currency) {
-    Versioned<KeptTill> kept = tills.get(workspace, id);
-    if (kept.revision() == 0) {
+  void requireOpen(String workspace, String id, String currency) throws InterruptedException {
+    KeptTill till = find(workspace, id);
+    if (till.equals(KeptTill.NONE)) {
       throw unknownTill(id);
     }
-    if (kept.record().closedAt() != null) {
+    if (till.closedAt() != null) {
       throw Problem.of(
-              ProblemCode.TILL_CLOSED,
-              "The till " + kept.record().name() + " was closed. Open another one.")
+              ProblemCode.TILL_CLOSED, "The till " + till.name() + " was closed. Open another one.")
           .toException();
     }
-    if (!currency.isEmpty() && !currency.equals(kept.record().currency())) {
+    if (!currency.isEmpty() && !currency.equals(till.currency())) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "The till takes "
-                  + kept.record().currency()
+                  + till.currency()
                   + ", but the order is in "
                   + currency
                   + ". Open a till in that currency.")
@@ -235,40 +280,39 @@ public final class TillStore {
     }
     KeptTill till = kept.record();
     if (till.closedAt() == null) {
+      if (cells.directory().isDivided()) {
+        // Leaves the till open while a cell that may be selling with it is unreachable.
+        var _ = clusterTotals.sum(workspace, List.of(id));
+      }
       KeptTill closed =
           new KeptTill(
               till.name(), till.currency(), till.change(), till.openedAt(), now(), counted, null);
       tills.store(workspace, id, kept.revision(), closed);
     }
     if (till.sums() == null) {
-      storeTotalsIfClosed(workspace, id);
+      storeTotals(new TillId(workspace, id));
     }
-    return toBody(tills.get(workspace, id));
+    return loadTills(workspace, List.of(id)).getFirst();
   }
 
-  /**
-   * Stores the sums of a closed till. A transaction that raced with the closing calls this again,
-   * so that nothing is missed.
-   */
+  /** Updates a till's stored sums after a transaction that raced with its closing. */
   void storeTotalsIfClosed(String workspace, String id) throws InterruptedException {
-    KeptTill till = tills.get(workspace, id).record();
-    if (till.closedAt() == null) {
-      return;
+    if (tills.get(workspace, id).record().closedAt() != null) {
+      var _ = recount.onPrimary(new TillId(workspace, id));
     }
-    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
-    TillSums sums = totals.sumForTill(workspace, id);
-    tills.store(
-        workspace,
-        id,
-        PaperCommand.ANY_REVISION,
-        new KeptTill(
-            till.name(),
-            till.currency(),
-            till.change(),
-            till.openedAt(),
-            till.closedAt(),
-            till.counted(),
-            sums));
+  }
+
+  /** The write is conditional, so that a slow count does not replace a later one. */
+  private Empty storeTotals(TillId till) throws InterruptedException {
+    while (true) {
+      Versioned<KeptTill> stored = tills.get(till.workspace, till.id);
+      KeptTill counted = stored.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
+      if (OrderOperations.tryRun(
+          () -> tills.store(till.workspace, till.id, stored.revision(), counted),
+          Rejection.PAPER_CHANGED)) {
+        return new Empty();
+      }
+    }
   }
 
   /**
@@ -276,14 +320,14 @@ public final class TillStore {
    *
    * @throws ProblemException when there is one
    */
-  public void requireClosed(EventMetadata metadata) {
-    for (String till : totals.sumByTill(metadata).keySet()) {
-      Versioned<KeptTill> kept = tills.get(metadata.workspace(), till);
-      if (kept.revision() != 0 && kept.record().closedAt() == null) {
+  public void requireClosed(EventMetadata metadata) throws InterruptedException {
+    for (String id : totals.sumByTill(metadata).keySet()) {
+      KeptTill till = find(metadata.workspace(), id);
+      if (!till.equals(KeptTill.NONE) && till.closedAt() == null) {
         throw Problem.of(
                 ProblemCode.TILL_OPEN,
                 "The till "
-                    + kept.record().name()
+                    + till.name()
                     + " holds money from this event. Count and close it first.")
             .toException();
       }

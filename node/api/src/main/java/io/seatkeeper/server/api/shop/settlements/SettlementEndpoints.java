@@ -99,7 +99,7 @@ final class SettlementEndpoints {
     return ApiResponse.json(200, settlement);
   }
 
-  private ApiResponse dateRangeWorkbook(Exchange exchange) {
+  private ApiResponse dateRangeWorkbook(Exchange exchange) throws InterruptedException {
     Books settlement = dateRangeSettlement(exchange);
     return exchange.header(CellResponses.PART_HEADER) == null
         ? dateRangeWorkbook(exchange, settlement)
@@ -138,7 +138,7 @@ final class SettlementEndpoints {
     return new Books(toSheets(counts), List.of());
   }
 
-  private Books dateRangeSettlement(Exchange exchange) {
+  private Books dateRangeSettlement(Exchange exchange) throws InterruptedException {
     LocalDate from = parseDate(exchange, FROM);
     LocalDate until = parseDate(exchange, UNTIL);
     ZoneId zone = parseTimeZone(exchange);
