@@ -94,6 +94,7 @@ class ModuleArrowsTest {
           "inventory.texts",
           "inventory.waitingroom",
           "shop.orders",
+          "shop.baskets",
           "shop.receipts",
           "shop.tickets",
           "shop.checkout",

@@ -26,6 +26,7 @@ import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.waitingroom.WaitingRoomFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.baskets.BasketsFeature;
 import io.seatkeeper.server.api.shop.buyers.BuyersFeature;
 import io.seatkeeper.server.api.shop.changes.ChangesFeature;
 import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
@@ -89,6 +90,7 @@ final class FeatureGraph {
     // The shop layer.
     OrdersFeature orders =
         register(new OrdersFeature(context, salesRules.codeValidator(), details.eventDetails()));
+    register(new BasketsFeature(context, orders.orders(), orders.operations(), orders.opener()));
     ReceiptsFeature receipts =
         register(
             new ReceiptsFeature(

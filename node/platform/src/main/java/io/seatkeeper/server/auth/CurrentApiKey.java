@@ -50,9 +50,12 @@ public final class CurrentApiKey {
   public static <T> T callAs(@Nullable Credential credential, Callable<T> work) throws Exception {
     return credential == null || !credential.secret()
         ? work.call()
-        : ScopedValue.where(CURRENT, credential.name())
-            .where(READER, new Reader(credential.role()))
-            .call(work::call);
+        : bind(credential.name(), credential.role()).call(work::call);
+  }
+
+  /** The bindings for work on behalf of a secret key, which another cell may have authenticated. */
+  public static ScopedValue.Carrier bind(String name, KeyRole role) {
+    return ScopedValue.where(CURRENT, name).where(READER, new Reader(role));
   }
 
   /** Runs work that is attributed to a key but produces no response. */

@@ -77,10 +77,15 @@ public record EventMetadata(
 
   /** Rejects a credential of another workspace. */
   public void checkAccess(Credential credential) {
-    if (credential.workspace().equals(workspace)) {
+    checkAccess(credential.workspace(), credential.mode());
+  }
+
+  /** The same for a caller whom another cell has authenticated. */
+  public void checkAccess(String callerWorkspace, Mode callerMode) {
+    if (callerWorkspace.equals(workspace)) {
       return;
     }
-    if (credential.mode() != mode) {
+    if (callerMode != mode) {
       throw Problem.of(
               ProblemCode.KEY_MODE_MIXED,
               "Event "

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.inventory.context;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.Credential;
@@ -27,7 +28,7 @@ public sealed interface WorkspaceScope {
 
   /** The workspace of a key. Another workspace's event is rejected with 403. */
   static WorkspaceScope of(Credential credential) {
-    return new OfKey(credential);
+    return new OfKey(credential.workspace(), credential.mode());
   }
 
   /** One workspace. Another workspace's event is unknown. */
@@ -76,15 +77,15 @@ public sealed interface WorkspaceScope {
   }
 
   /** See {@link #of(Credential)}. */
-  record OfKey(Credential credential) implements WorkspaceScope {
+  record OfKey(String workspace, Mode mode) implements WorkspaceScope {
     @Override
-    public boolean includes(String workspace) {
-      return workspace.equals(credential.workspace());
+    public boolean includes(String other) {
+      return other.equals(workspace);
     }
 
     @Override
     public EventMetadata requireInScope(EventMetadata event) {
-      event.checkAccess(credential);
+      event.checkAccess(workspace, mode);
       return event;
     }
   }

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
 /** The request and response bodies of orders. */
 public final class OrderBodies {
   static final int KEY = 64;
-  static final int PAYMENT = 128;
-  static final String REFERENCE =
+  public static final int PAYMENT = 128;
+  public static final String REFERENCE =
       "Your own reference, such as your cart number. Do not include personal data: the log keeps it"
           + " permanently. Secret key only.";
-  static final String METADATA =
+  public static final String METADATA =
       "Your own key-value strings. Keys are 1 to 40 ASCII letters, digits, dots, _ and -. At most"
           + " 2,048 characters in total, as JSON. Do not include personal data: the log keeps it"
           + " permanently. Secret key only.";
-  static final String PAY_MILLIS =
+  public static final String PAY_MILLIS =
       "The time allowed for payment, at most the event's maxHoldMillis; defaults to ten minutes."
           + " Secret key only.";
 

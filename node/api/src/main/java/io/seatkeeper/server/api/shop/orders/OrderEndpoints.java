@@ -99,7 +99,7 @@ public final class OrderEndpoints {
     requireSecret(exchange, "metadata", body.metadata() != null);
     OrderOpener.OrderSpec spec =
         new OrderOpener.OrderSpec(
-            token,
+            token.lease().token(),
             OrderOpener.resolveItems(metadata, body.items()),
             body.presaleCode(),
             body.code(),
@@ -108,7 +108,7 @@ public final class OrderEndpoints {
             body.payMillis(),
             OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), ""));
     CommandDispatcher.noteShard(exchange, metadata.shard());
-    Reply reply = opener.open(exchange, metadata, spec, key);
+    Reply reply = opener.open(exchange, metadata, token, spec, key);
     return orderResponse(exchange, 201, metadata, ((OrderOpened) reply.outcome()).order(), reply);
   }
 

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Converts an order's shop reference and metadata between the API's form and the engine's. */
-final class OrderMetadataMapper {
+public final class OrderMetadataMapper {
   private OrderMetadataMapper() {}
 
   /**
@@ -19,7 +19,7 @@ final class OrderMetadataMapper {
    *
    * @throws io.seatkeeper.server.problem.ProblemException when the metadata is too long
    */
-  static ShopNote toShopNote(
+  public static ShopNote toShopNote(
       @Nullable String reference, @Nullable Map<String, String> metadata, String basket) {
     String json =
         metadata == null || metadata.isEmpty()

@@ -23,10 +23,11 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Opens an order on a hold token, with a reference that stays the same across retries. */
-final class OrderOpener {
+public final class OrderOpener {
   /** The default payment timeout, capped by the event's maximum hold time. */
   private static final long PAY_MILLIS = 600_000;
 
@@ -46,8 +47,8 @@ final class OrderOpener {
    * @param items empty for all that the token holds in the event's placement group
    * @param payMillis null for the default
    */
-  record OrderSpec(
-      HoldToken token,
+  public record OrderSpec(
+      long token,
       List<OrderItem> items,
       @Nullable String presaleCode,
       @Nullable String code,
@@ -62,12 +63,34 @@ final class OrderOpener {
    * @param named the key from which its reference is derived
    * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
-  Reply open(Exchange exchange, EventMetadata event, OrderSpec spec, RequestKey named)
+  Reply open(
+      Exchange exchange, EventMetadata event, HoldToken token, OrderSpec spec, RequestKey named)
       throws InterruptedException {
-    HoldToken token = spec.token;
-    RequestKey key = exchange.keys().requestKey(event.group(), token);
+    return submit(
+        event,
+        spec,
+        exchange.keys().requestKey(event.group(), token),
+        named,
+        codes.resolveCaller(exchange, List.of(event), spec.presaleCode),
+        () -> codes.codeForOrder(exchange, event, token, spec.items, spec.code));
+  }
+
+  /** Opens an order without codes, for a caller with the secret key. */
+  public void openAsOrganiser(EventMetadata event, OrderSpec spec, RequestKey key, RequestKey named)
+      throws InterruptedException {
+    submit(event, spec, key, named, Caller.ORGANISER, () -> OrderCode.NONE);
+  }
+
+  private Reply submit(
+      EventMetadata event,
+      OrderSpec spec,
+      RequestKey key,
+      RequestKey named,
+      Caller asked,
+      Supplier<OrderCode> promoCode)
+      throws InterruptedException {
+    long token = spec.token;
     OrderKeys keys = orderService.keysOf(event);
-    Caller asked = codes.resolveCaller(exchange, List.of(event), spec.presaleCode);
     Rules rules = readRules(event, asked);
     // What was held in a presale may be ordered after its end, which the engine leaves to the
     // organiser. Without items an order may be of other events too, whose sales stand elsewhere.
@@ -77,8 +100,7 @@ final class OrderOpener {
         spec.complimentary
             ? OrderCode.COMPLIMENTARY
             : codeOfExistingOrder(event, token, keys.deriveIds(event.group(), named, 0));
-    OrderCode code =
-        known == null ? codes.codeForOrder(exchange, event, token, spec.items, spec.code) : known;
+    OrderCode code = known == null ? promoCode.get() : known;
     for (int attempt = 0; ; attempt++) {
       OrderKeys.OrderIds naming = keys.deriveIds(event.group(), named, attempt);
       Reply reply =
@@ -90,7 +112,7 @@ final class OrderOpener {
                   new OpenOrder(
                       where.number(),
                       naming.reference(),
-                      token.lease().token(),
+                      token,
                       spec.items,
                       where.shard().minLogMillis() + payMillis,
                       naming.idempotencyId(),
@@ -124,10 +146,10 @@ final class OrderOpener {
    * expired; null if there is no such order.
    */
   private static @Nullable OrderCode codeOfExistingOrder(
-      EventMetadata event, HoldToken token, OrderKeys.OrderIds naming) {
+      EventMetadata event, long token, OrderKeys.OrderIds naming) {
     OrderView known = event.shard().read(view -> view.order(event.number(), naming.reference()));
     if (known == null
-        || known.token() != token.lease().token()
+        || known.token() != token
         || !known.idempotencyId().equals(naming.idempotencyId())) {
       return null;
     }
@@ -166,7 +188,7 @@ final class OrderOpener {
   }
 
   /** Resolves labels to object indexes; null gives an empty list. */
-  static List<OrderItem> resolveItems(EventMetadata event, @Nullable List<Ticket> tickets) {
+  public static List<OrderItem> resolveItems(EventMetadata event, @Nullable List<Ticket> tickets) {
     List<OrderItem> items = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     for (Ticket ticket : tickets == null ? List.<Ticket>of() : tickets) {

@@ -14,6 +14,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfB
 /** The routes for orders and their payment steps. */
 public final class OrdersFeature extends ApiFeature {
   private final OrderService orders;
+  private final OrderOpener opener;
   private final PaymentOrderAccess paymentOrders;
   private final OrderSearch orderSearch;
   private final UnpaidOrderSearch unpaidSearch;
@@ -40,19 +41,9 @@ public final class OrdersFeature extends ApiFeature {
     operations = new OrderOperations(orders, paymentProcessor);
     retention = new BuyerRetentionPolicy(context.personalData(), eventDetails, context.time());
     requiredDetails = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
-    OrderOpener opener = new OrderOpener(orders, codeValidator);
+    opener = new OrderOpener(orders, codeValidator);
     addRoutes(
         new OrderEndpoints(orders, opener, operations, new PaymentQueueStatus(paymentProcessor))
-            .routes());
-    addRoutes(
-        new BasketEndpoints(
-                context.shards(),
-                context.events(),
-                new BasketService(context.shards(), orders),
-                new BasketOperations(orders, operations),
-                opener,
-                context.cells(),
-                context.homes())
             .routes());
     OrderPages pages =
         new OrderPages(
@@ -105,5 +96,9 @@ public final class OrdersFeature extends ApiFeature {
 
   public DocumentStore<AskedOfBuyers> requiredDetails() {
     return requiredDetails;
+  }
+
+  public OrderOpener opener() {
+    return opener;
   }
 }

@@ -1,8 +1,9 @@
-package io.seatkeeper.server.api.shop.orders;
+package io.seatkeeper.server.api.shop.baskets;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
+import io.seatkeeper.server.api.shop.orders.OrderBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;

@@ -1,0 +1,139 @@
+package io.seatkeeper.server.api.shop.baskets;
+
+import static io.seatkeeper.server.api.shop.orders.OrderOperations.tryRun;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.api.shop.baskets.BasketMessages.Action;
+import io.seatkeeper.server.api.shop.baskets.BasketMessages.Change;
+import io.seatkeeper.server.api.shop.baskets.BasketMessages.CommandKey;
+import io.seatkeeper.server.api.shop.baskets.BasketMessages.Member;
+import io.seatkeeper.server.api.shop.baskets.BasketMessages.Requester;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.DuePayment;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Refund;
+import io.seatkeeper.server.cell.CellCall.Empty;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Applies order operations to each order in a basket. Its only additional rule is that a basket is
+ * booked entirely or not at all.
+ */
+record BasketOperations(BasketService baskets) {
+
+  /** Books all orders; if one has ended, ends the others and throws the rejection. */
+  void confirm(Requester requester, List<Member> orders, String payment)
+      throws InterruptedException {
+    if (wasPaid(orders)) {
+      return;
+    }
+    try {
+      for (Member each : orders) {
+        apply(requester, each, Action.CONFIRM, payment);
+      }
+    } catch (ProblemException rejected) {
+      if (rejected.problem().is(Rejection.ORDER_ENDED)) {
+        rollBack(requester, orders);
+      }
+      throw rejected;
+    }
+  }
+
+  /** Records the payment for each order. If the basket cannot be booked, all of it is due. */
+  void capture(Requester requester, List<Member> orders, String payment)
+      throws InterruptedException {
+    boolean wasPaid = wasPaid(orders);
+    boolean whole = true;
+    for (Member each : orders) {
+      if (whole || wasPaid) {
+        // It may have been authorised under another reference.
+        whole &=
+            tryRun(
+                () ->
+                    tryRun(
+                        () -> apply(requester, each, Action.CONFIRM, payment),
+                        Rejection.PAYMENT_DIFFERS),
+                Rejection.ORDER_ENDED);
+      }
+    }
+    if (!whole && !wasPaid) {
+      rollBack(requester, orders);
+    }
+    for (Member each : orders) {
+      if (!each.free()) {
+        apply(requester, each, Action.CAPTURE, payment);
+      }
+    }
+  }
+
+  /** Once a whole basket is paid, its orders change independently. */
+  private static boolean wasPaid(List<Member> orders) {
+    return orders.stream().anyMatch(Member::paid);
+  }
+
+  /** Ends the orders that are open or confirmed. The hold token keeps the places of open ones. */
+  void rollBack(Requester requester, List<Member> orders) throws InterruptedException {
+    for (Member each : orders) {
+      tryRun(() -> apply(requester, each, Action.ROLL_BACK, ""), Rejection.ORDER_ENDED);
+    }
+  }
+
+  void cancel(Requester requester, List<Member> orders) throws InterruptedException {
+    for (Member each : orders) {
+      tryRun(() -> apply(requester, each, Action.CANCEL, ""), Rejection.ORDER_ENDED);
+    }
+  }
+
+  private Empty apply(Requester requester, Member order, Action action, String payment)
+      throws InterruptedException {
+    return baskets.apply(
+        order.cell(),
+        new Change(requester, order.event(), order.body().order(), action, payment, "", null));
+  }
+
+  /**
+   * Records one refund of all that is due. A reference that is known changes nothing, unless this
+   * is the retry of a request that was cut short.
+   *
+   * @param keys gives the request's key for one of its commands
+   */
+  void refund(
+      Requester requester, List<Member> orders, String refund, Function<String, RequestKey> keys)
+      throws InterruptedException {
+    BiFunction<Member, String, Change> change =
+        (order, payment) ->
+            new Change(
+                requester,
+                order.event(),
+                order.body().order(),
+                Action.REFUND,
+                payment,
+                refund,
+                CommandKey.of(keys.apply(order.group() + "/" + payment)));
+    boolean known = false;
+    boolean retry = false;
+    for (Member each : orders) {
+      for (Refund recorded : Objects.requireNonNull(each.body().refunds())) {
+        if (recorded.refund().equals(refund)) {
+          known = true;
+          retry |= baskets.wasApplied(each.cell(), change.apply(each, recorded.payment()));
+        }
+      }
+    }
+    if (known && !retry) {
+      return;
+    }
+    if (!known && orders.stream().allMatch(each -> each.body().refundDue() == 0)) {
+      throw Problem.of(Rejection.REFUND_NOT_DUE, orders.getFirst().body().order()).toException();
+    }
+    for (Member each : orders) {
+      for (DuePayment due : Objects.requireNonNull(each.body().paymentsDue())) {
+        baskets.apply(each.cell(), change.apply(each, due.payment()));
+      }
+    }
+  }
+}
