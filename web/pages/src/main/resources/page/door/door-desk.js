@@ -20,6 +20,21 @@ const PLACES_EVERY_MILLIS = 10_000;
 /** Who was not heard for so long is asked for the time first. */
 const SILENT_MILLIS = 30_000;
 
+/**
+ * Gives null if a request needs an unreachable cell, so that the events of other cells still synchronise.
+ * @template T
+ * @param {Promise<T>} request
+ * @returns {Promise<T | null>}
+ */
+function unlessCutOff(request) {
+  return request.catch((refusal) => {
+    if (refusal instanceof DoorRefusal && refusal.code === 'CELL_UNAVAILABLE') {
+      return null;
+    }
+    throw refusal;
+  });
+}
+
 /** One phone at one entrance: says who may come in, and notes who does. */
 export class DoorDesk {
   constructor() {
@@ -145,10 +160,10 @@ export class DoorDesk {
   /** Tells the node what was noted, and learns what is new. Throws a refusal when that is not possible. */
   async talk() {
     const { pass } = this;
-    await this.sendLeft();
+    await unlessCutOff(this.sendLeft());
     if (Math.abs(Date.now() - this.heardAt) > SILENT_MILLIS) {
       const asked = Date.now();
-      const door = this.isOver ? null : await askNode('', { pass });
+      const door = this.isOver ? null : await unlessCutOff(askNode('', { pass }));
       if (door && this.hearTime(door.now, asked)) {
         await Promise.all(this.events.map((event) => event.doubt()));
       }
@@ -158,9 +173,11 @@ export class DoorDesk {
     }
     for (const event of this.events) {
       const asked = Date.now();
-      const answer = await askNode('/scans', { pass, ...event.report });
-      this.hearTime(answer.now, asked);
-      this.alarms.push(...(await event.hear(answer)).map((ticket) => ({ event, ticket })));
+      const answer = await unlessCutOff(askNode('/scans', { pass, ...event.report }));
+      if (answer) {
+        this.hearTime(answer.now, asked);
+        this.alarms.push(...(await event.hear(answer)).map((ticket) => ({ event, ticket })));
+      }
     }
     if (this.events.length > 0 && Date.now() - this.placesAt > PLACES_EVERY_MILLIS) {
       await this.learnPlaces();
@@ -171,7 +188,10 @@ export class DoorDesk {
     for (const event of this.events) {
       const { house, versions } = event.places;
       const chartVersion = house?.chartVersion ?? 0;
-      await event.learn(await askNode('/places', { pass: this.pass, event: event.about.event, chartVersion, versions }));
+      const list = await unlessCutOff(askNode('/places', { pass: this.pass, event: event.about.event, chartVersion, versions }));
+      if (list) {
+        await event.learn(list);
+      }
     }
     this.placesAt = Date.now();
   }

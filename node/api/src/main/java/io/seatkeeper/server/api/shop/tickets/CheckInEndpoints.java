@@ -15,8 +15,6 @@ import io.seatkeeper.server.api.inventory.context.CompressedResponse;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.AskPlaces;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.DoorEvent;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.DoorFigures;
@@ -47,7 +45,6 @@ import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.ticketing.ticket.CheckInTally;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
-import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,8 +63,9 @@ public final class CheckInEndpoints {
   private static final Pattern PHONE = Pattern.compile("[0-9a-f]{12}");
 
   private final TimeSource time;
+  private final ScannerRevocations revocations;
   private final EventDirectory events;
-  private final EventDetailsStore eventDetails;
+  private final ScannerEvents scannerEvents;
   private final ScanStore store;
   private final ScannerKeys keys;
   private final CheckInListCache cache;
@@ -75,13 +73,15 @@ public final class CheckInEndpoints {
   CheckInEndpoints(
       ScannerKeys keys,
       EventDirectory events,
-      EventDetailsStore eventDetails,
+      ScannerEvents scannerEvents,
       ScanStore store,
       CheckInListCache lists,
-      TimeSource time) {
+      TimeSource time,
+      ScannerRevocations revocations) {
+    this.revocations = revocations;
     this.keys = keys;
     this.events = events;
-    this.eventDetails = eventDetails;
+    this.scannerEvents = scannerEvents;
     this.store = store;
     this.cache = lists;
     this.time = time;
@@ -90,7 +90,9 @@ public final class CheckInEndpoints {
   public List<Route> routes() {
     return List.of(
         Route.postUnkeyed("/v1/door-passes", WORKSPACE, SECRET)
-            .routedTo(CellRouting.homeOf(exchange -> exchange.body(NewDoorPass.class).events()))
+            .routedTo(
+                CellRouting.homeOf(
+                    exchange -> exchange.body(NewDoorPass.class).events().subList(0, 1)))
             .allowing(DOOR, BOX_OFFICE)
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(NewDoorPass.class)
@@ -106,7 +108,10 @@ public final class CheckInEndpoints {
                 CellRouting.homeOf(
                     exchange ->
                         ScannerTokenSigner.parseUnverified(exchange.body(OpenDoor.class).pass())
-                            .events()))
+                            .events()
+                            .stream()
+                            .limit(1)
+                            .toList()))
             .with(ALLOWED_IN_QUARANTINE)
             .accepting(OpenDoor.class)
             .returning(200, OpenedDoor.class)
@@ -133,13 +138,9 @@ public final class CheckInEndpoints {
 
   private ApiResponse issueToken(Exchange exchange) throws InterruptedException {
     NewDoorPass body = exchange.body(NewDoorPass.class);
-    List<ShowTimeParser> times = new ArrayList<>();
-    for (String key : body.events()) {
-      EventMetadata metadata = events.find(WorkspaceScope.of(exchange), key);
-      times.add(ShowTimeParser.of(eventDetails.get(metadata.workspace(), metadata.key()).record()));
-    }
+    List<Instant> ends = scannerEvents.checkInEnds(exchange.credential(), body.events());
     Instant until =
-        ScannerTokenExpiry.compute(body.until(), times, time.instant())
+        ScannerTokenExpiry.compute(body.until(), ends, time.instant())
             .truncatedTo(ChronoUnit.SECONDS);
     ScannerToken token =
         keys.issueToken(exchange.credential(), body.events(), body.entrance().strip(), until);
@@ -160,19 +161,13 @@ public final class CheckInEndpoints {
 
   private ApiResponse revokeTokens(Exchange exchange) throws InterruptedException {
     EventMetadata metadata = events.find(exchange);
-    keys.revokeAll(metadata);
+    revocations.revokeAll(metadata);
     return ApiResponse.empty(204);
   }
 
-  private ApiResponse startCheckIn(Exchange exchange) {
+  private ApiResponse startCheckIn(Exchange exchange) throws InterruptedException {
     ScannerToken token = keys.verifyToken(exchange.body(OpenDoor.class).pass());
-    List<DoorEvent> found = new ArrayList<>();
-    for (String key : token.events()) {
-      EventMetadata metadata = findAuthorisedEvent(token, key);
-      String name = metadata.readOr("", (_, seen) -> seen.name());
-      String startsAt = eventDetails.get(metadata.workspace(), key).record().startsAt();
-      found.add(new DoorEvent(key, name, TicketCode.eventNumber(key), startsAt));
-    }
+    List<DoorEvent> found = scannerEvents.list(token);
     byte[] key = keys.ticketKey(token.workspace()).publicKey().getEncoded();
     OpenedDoor door =
         new OpenedDoor(
@@ -184,7 +179,7 @@ public final class CheckInEndpoints {
     return ApiResponse.json(200, door);
   }
 
-  private ApiResponse readCheckInList(Exchange exchange) {
+  private ApiResponse readCheckInList(Exchange exchange) throws InterruptedException {
     AskPlaces body = exchange.body(AskPlaces.class);
     EventMetadata metadata = findAuthorisedEvent(keys.verifyToken(body.pass()), body.event());
     CheckInList list = cache.get(metadata);

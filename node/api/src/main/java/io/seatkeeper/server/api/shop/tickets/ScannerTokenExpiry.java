@@ -27,14 +27,9 @@ public final class ScannerTokenExpiry {
    * @param wanted null for some hours after the last event, or one day if no event has a date
    * @throws io.seatkeeper.server.problem.ProblemException if it is past, or too far ahead
    */
-  static Instant compute(@Nullable String wanted, List<ShowTimeParser> shows, Instant now) {
+  static Instant compute(@Nullable String wanted, List<Instant> checkInEnds, Instant now) {
     if (wanted == null) {
-      Instant last =
-          shows.stream()
-              .map(ScannerTokenExpiry::checkInEnd)
-              .filter(Objects::nonNull)
-              .max(Instant::compareTo)
-              .orElse(now);
+      Instant last = checkInEnds.stream().max(Instant::compareTo).orElse(now);
       return last.isAfter(now) ? last : now.plus(DEFAULT_LIFETIME);
     }
     Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.parseMillis(wanted, "/until"));

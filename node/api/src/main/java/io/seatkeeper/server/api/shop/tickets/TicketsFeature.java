@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.inventory.wiring.HomeCalls;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 
@@ -47,16 +48,19 @@ public final class TicketsFeature extends ApiFeature {
             context.personalData(),
             context.time());
     barcodes = new ImportedBarcodeStore(context.stores(), places);
+    HomeCalls calls = new HomeCalls(context.cells(), context.homes());
+    ScannerRevocations revocations =
+        new ScannerRevocations(
+            calls,
+            context.stores(),
+            context.restores(),
+            context.time(),
+            context.cellNumber() == Cell.PRIMARY);
     addRoutes(
         new CheckInEndpoints(
-                new ScannerKeys(
-                    context.catalogue(),
-                    context.stores(),
-                    context.restores(),
-                    context.time(),
-                    context.cellNumber() == Cell.PRIMARY),
+                new ScannerKeys(context.catalogue(), context.stores(), revocations, context.time()),
                 context.events(),
-                eventDetails,
+                new ScannerEvents(calls, context.events(), eventDetails),
                 scans,
                 new CheckInListCache(
                     context.events(),
@@ -65,7 +69,8 @@ public final class TicketsFeature extends ApiFeature {
                     holders,
                     barcodes,
                     context.time()),
-                context.time())
+                context.time(),
+                revocations)
             .routes());
     addRoutes(new TicketEndpoints(tickets, context.shards(), texts).routes());
     addMoveParticipant(scans);
