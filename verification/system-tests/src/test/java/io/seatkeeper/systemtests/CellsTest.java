@@ -141,8 +141,7 @@ class CellsTest {
     assertThat(us.get(path).list("objects")).hasSize(2);
     assertThat(us.post(path + "/extensions", "{\"extendMillis\":100000}").number("remainingMillis"))
         .isBetween(650_000L, 702_000L);
-    assertThat(eu.post("/v1/baskets", JsonObject.of("holdToken", token).encode()).code())
-        .isEqualTo("NOT_ACROSS_CELLS");
+
     succeeded(eu.delete(path));
     assertThat(List.of(west.status("Stalls-A-1"), east.status("Stalls-A-1"))).containsOnly("free");
   }

@@ -10,7 +10,6 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +110,7 @@ public final class CellAttachment {
     Cell known =
         directory
             .find(restored.number())
-            .filter(cell -> !Collections.disjoint(incarnationsOf(cell), incarnationsOf(restored)))
+            .filter(cell -> !Collections.disjoint(cell.incarnations(), restored.incarnations()))
             .orElse(null);
     if (known == null) {
       return rejection(
@@ -122,11 +121,6 @@ public final class CellAttachment {
     }
     registry.replace(restored);
     return new PeerWriter().bool(true).text(registry.describeOwnCell().toLine()).toBytes();
-  }
-
-  private static List<Long> incarnationsOf(Cell cell) {
-    return Stream.concat(cell.formerIncarnations().stream(), Stream.of(cell.incarnation()))
-        .toList();
   }
 
   private static byte[] rejection(String reason) {

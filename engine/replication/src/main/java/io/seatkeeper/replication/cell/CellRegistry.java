@@ -30,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Maintains the {@link CellDirectory}. The leader of the primary cell's catalogue changes it, and
@@ -157,9 +156,7 @@ public final class CellRegistry implements AutoCloseable {
     Cell known = router.cells().own();
     return describeOwnCell(
         known.name(),
-        Stream.concat(known.formerIncarnations().stream(), Stream.of(known.incarnation()))
-            .filter(each -> each != identity.incarnation())
-            .toList());
+        known.incarnations().stream().filter(each -> each != identity.incarnation()).toList());
   }
 
   private Cell describeOwnCell(String name, List<Long> former) {

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,11 @@ public record Cell(
   public Cell {
     regions = regions.stream().distinct().sorted().toList();
     addresses = addresses.stream().distinct().sorted().toList();
+  }
+
+  /** The former ones and the current one. */
+  public List<Long> incarnations() {
+    return Stream.concat(formerIncarnations.stream(), Stream.of(incarnation)).toList();
   }
 
   public Cell withCluster(UUID other) {

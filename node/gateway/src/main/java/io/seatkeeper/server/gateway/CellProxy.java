@@ -229,6 +229,7 @@ public final class CellProxy implements AutoCloseable {
   @Override
   public void close() {
     FeedMultiplexer.endAll(openFeeds);
+    setCells(List.of());
   }
 
   private final class Target implements Upstream {

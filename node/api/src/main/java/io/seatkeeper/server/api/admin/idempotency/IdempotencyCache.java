@@ -20,11 +20,13 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.api.inventory.wiring.LookedUpHome;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.RequestFingerprint;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -168,7 +170,8 @@ public final class IdempotencyCache {
               // A body that cannot be digested is for the endpoint to refuse.
               () ->
                   exchange.body().isReadable(route.maxBodyBytes())
-                      ? lookUp(exchange, caller, shardFor(exchange, route))
+                      ? lookUp(
+                          exchange, caller, shardFor(exchange, route), eventOf(exchange, route))
                       : Lookup.BYPASS,
               lookup -> {
                 if (lookup.first != null) {
@@ -195,10 +198,10 @@ public final class IdempotencyCache {
     return event == null ? catalogue : event.shard();
   }
 
-  private Lookup lookUp(Exchange exchange, Credential caller, Shard shard)
+  private Lookup lookUp(Exchange exchange, Credential caller, Shard shard, String event)
       throws IOException, GeneralSecurityException, InterruptedException {
     boolean current = catchUp(shard);
-    String group = EventDirectory.groupOf(EventDirectory.keyOf(exchange.paramOr("event", "")));
+    String group = EventDirectory.groupOf(EventDirectory.keyOf(event));
     RequestFingerprint keys = exchange.keys().fingerprint();
     long incarnation = catalogue.status().incarnation();
     List<Slot> slots = new ArrayList<>(List.of(slotOf(keys, caller, shard, "", incarnation)));
@@ -333,5 +336,22 @@ public final class IdempotencyCache {
       kept++;
     }
     return newestFirst.subList(kept, newestFirst.size());
+  }
+
+  /** The event by which a request is routed; empty for none. */
+  private String eventOf(Exchange exchange, Route route) throws InterruptedException {
+    try {
+      return switch (route.cells()) {
+        case CellRouting.Home home -> home.events().apply(exchange).stream().findFirst().orElse("");
+        case LookedUpHome home when !shards.cells().isEmpty() -> home.lookup().findEvent(exchange);
+        default -> "";
+      };
+    } catch (ProblemException e) {
+      if (e.problem().status() >= 500) {
+        throw e;
+      }
+      // It is for the endpoint to reject.
+      return "";
+    }
   }
 }

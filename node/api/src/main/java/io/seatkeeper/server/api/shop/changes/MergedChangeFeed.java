@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,17 +48,34 @@ final class MergedChangeFeed {
       Set<String> types,
       String after,
       int limit,
-      @Nullable List<String> others) {}
+      @Nullable Progress others) {}
+
+  /**
+   * How far the reader is in other cells.
+   *
+   * @param drained the numbers of those that have nothing more for it now
+   */
+  @Json
+  record Progress(List<String> cursors, Set<Integer> drained) {
+    boolean hasReached(Cell cell, ChangeFeedCursor needed) {
+      // A restore may have ended the cell's history before that cursor.
+      return (cell.incarnation() != needed.incarnation() && drained.contains(cell.number()))
+          || cursors.stream()
+              .map(ChangeFeedCursor::parse)
+              .anyMatch(
+                  cursor ->
+                      cursor.incarnation() == cell.incarnation() && cursor.hasReached(needed));
+    }
+  }
 
   /**
    * One cell's page.
    *
-   * @param awaited the incarnations of cells whose earlier changes of a moved group must be read
-   *     first
+   * @param awaited the numbers of cells whose earlier changes of a moved group must be read first
    */
   @Json
   record Part(
-      List<WorkspaceChange> items, String cursor, boolean more, @Nullable Set<Long> awaited) {}
+      List<WorkspaceChange> items, String cursor, boolean more, @Nullable Set<Integer> awaited) {}
 
   @Json
   record Latest(String cursor) {}
@@ -116,6 +134,7 @@ final class MergedChangeFeed {
       return new ChangePage(page.items(), String.join(SEPARATOR, reached.values()), page.more());
     }
     List<WorkspaceChange> items = new ArrayList<>();
+    Set<Integer> drained = new HashSet<>();
     Map<Cell, Boolean> unfinished = new HashMap<>();
 
     List<Cell> active =
@@ -138,16 +157,17 @@ final class MergedChangeFeed {
                   filter.types().wanted(),
                   cursor,
                   share,
-                  List.copyOf(reached.values())));
+                  new Progress(List.copyOf(reached.values()), drained)));
       items.addAll(page.items());
 
       reached.put(start.incarnation(), page.cursor());
-      Set<Long> awaited = Objects.requireNonNullElse(page.awaited, Set.of());
+      Set<Integer> awaited = Objects.requireNonNullElse(page.awaited, Set.of());
       if (!awaited.isEmpty() && items.size() < limit && active.size() < MAX_READS) {
-        cells.directory().active().stream()
-            .filter(other -> awaited.contains(other.incarnation()))
-            .forEach(active::add);
+        awaited.stream().map(cells::numbered).forEach(active::add);
         active.add(cell);
+      }
+      if (!page.more) {
+        drained.add(cell.number());
       }
       unfinished.put(cell, page.more || !awaited.isEmpty());
     }
@@ -156,23 +176,20 @@ final class MergedChangeFeed {
   }
 
   private Part readLocal(Read request) {
-    Set<Long> awaited = new HashSet<>();
-    List<String> others = request.others;
+    Set<Integer> awaited = new HashSet<>();
+    Progress others = request.others;
     Predicate<ChangeFeedCursor> isUnread =
         needed -> {
-          boolean unread =
-              others != null
-                  && cells.directory().isOtherIncarnation(needed.incarnation())
-                  && others.stream()
-                      .map(ChangeFeedCursor::parse)
-                      .noneMatch(
-                          cursor ->
-                              cursor.incarnation() == needed.incarnation()
-                                  && cursor.hasReached(needed));
-          if (unread) {
-            awaited.add(needed.incarnation());
-          }
-          return unread;
+          Optional<Cell> source =
+              cells.directory().others().stream()
+                  .filter(
+                      cell ->
+                          cell.incarnations().contains(needed.incarnation())
+                              && others != null
+                              && !others.hasReached(cell, needed))
+                  .findFirst();
+          source.ifPresent(cell -> awaited.add(cell.number()));
+          return source.isPresent();
         };
     ChangePage page =
         local.read(
