@@ -50,6 +50,8 @@ export class DoorDesk {
     this.check = null;
     /** When the node was heard last, by the phone's clock; 0 for never since the page was opened. */
     this.heardAt = 0;
+    /** Whether an event's cell was unreachable at the last attempt. */
+    this.cutOff = false;
     this.placesAt = 0;
     /** Tickets that came in twice, of which nobody was told yet. @type {Twice[]} */
     this.alarms = [];
@@ -171,14 +173,17 @@ export class DoorDesk {
         await this.keep(door);
       }
     }
+    let cutOff = false;
     for (const event of this.events) {
       const asked = Date.now();
       const answer = await unlessCutOff(askNode('/scans', { pass, ...event.report }));
+      cutOff ||= !answer;
       if (answer) {
         this.hearTime(answer.now, asked);
         this.alarms.push(...(await event.hear(answer)).map((ticket) => ({ event, ticket })));
       }
     }
+    this.cutOff = cutOff;
     if (this.events.length > 0 && Date.now() - this.placesAt > PLACES_EVERY_MILLIS) {
       await this.learnPlaces();
     }

@@ -82,4 +82,12 @@ public sealed interface CellRouting {
           return ApiResponse.empty(204);
         });
   }
+
+  /**
+   * The cell that receives the request, for an endpoint that calls the others. It is repeated if a
+   * group moves.
+   */
+  static CellRouting anyCell() {
+    return new Conditional(_ -> Fixed.LOCAL);
+  }
 }

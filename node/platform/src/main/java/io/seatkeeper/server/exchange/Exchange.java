@@ -325,7 +325,7 @@ public final class Exchange {
     presentedCredential = by;
   }
 
-  void setIdempotencyKey(String key) {
+  public void setIdempotencyKey(String key) {
     idempotencyKey = key;
   }
 

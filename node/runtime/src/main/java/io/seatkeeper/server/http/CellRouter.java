@@ -32,6 +32,7 @@ import io.vertx.core.http.HttpServerResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Serves each request in the cells that its route's {@link CellRouting} selects. */
@@ -45,6 +46,12 @@ record CellRouter(
   private static final String HOPS_HEADER = "seatkeeper-cell-hops";
 
   private static final int MAX_HOPS = 4;
+
+  /**
+   * Carries a key that the first cell has generated, because it may have executed a part of the
+   * request.
+   */
+  private static final String KEY_HEADER = "seatkeeper-cell-key";
 
   /** A part's {@link CellMoves#settledMillis}. */
   private static final String SETTLED_HEADER = "seatkeeper-cell-settled";
@@ -61,6 +68,9 @@ record CellRouter(
         exchange -> {
           if (port.hasReceived(exchange.request())) {
             requireTarget(exchange);
+            Optional.ofNullable(exchange.header(KEY_HEADER))
+                .filter(key -> !key.isEmpty())
+                .ifPresent(exchange::setIdempotencyKey);
             if (exchange.header(CellResponses.PART_HEADER) == null) {
               retryDuringMoves(exchange, route);
               serveForwarded(exchange, route, route.cells());
@@ -268,7 +278,13 @@ record CellRouter(
   }
 
   private static CellProxy.Received received(Exchange exchange, Route route) {
-    exchange.request().headers().set("x-request-id", exchange.requestId());
+    exchange
+        .request()
+        .headers()
+        .set("x-request-id", exchange.requestId())
+        .set(
+            KEY_HEADER,
+            exchange.header("idempotency-key") == null ? exchange.idempotencyKey() : "");
     Buffer body = route.maxBodyBytes() == 0 ? null : exchange.body().toBuffer();
     return new CellProxy.Received(
         exchange.request(), body, route.body().compressed() && !exchange.body().isEmpty());

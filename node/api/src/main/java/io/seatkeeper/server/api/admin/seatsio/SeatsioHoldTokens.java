@@ -23,6 +23,7 @@ import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellCall.Empty;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
@@ -95,11 +96,11 @@ final class SeatsioHoldTokens {
 
   List<Route> routes() {
     return List.of(
-        SeatsioRequest.route(HttpMethod.POST, "hold-tokens", SeatsioHomes.ANY_CELL, this::create),
+        SeatsioRequest.route(HttpMethod.POST, "hold-tokens", CellRouting.anyCell(), this::create),
         SeatsioRequest.route(
-            HttpMethod.GET, "hold-tokens/{token}", SeatsioHomes.ANY_CELL, this::read),
+            HttpMethod.GET, "hold-tokens/{token}", CellRouting.anyCell(), this::read),
         SeatsioRequest.route(
-            HttpMethod.POST, "hold-tokens/{token}", SeatsioHomes.ANY_CELL, this::setExpiry));
+            HttpMethod.POST, "hold-tokens/{token}", CellRouting.anyCell(), this::setExpiry));
   }
 
   /**

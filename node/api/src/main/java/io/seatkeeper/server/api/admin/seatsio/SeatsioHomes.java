@@ -14,6 +14,8 @@ import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.wiring.HomeCalls;
+import io.seatkeeper.server.api.inventory.wiring.LookedUpHome;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.exchange.CellRouting;
@@ -41,8 +43,6 @@ import org.jspecify.annotations.Nullable;
  * native keys in different placement groups, so it does not name its cell.
  */
 final class SeatsioHomes {
-  /** Unlike plain {@code LOCAL}, the request is repeated if a group moves. */
-  static final CellRouting ANY_CELL = new CellRouting.Conditional(_ -> CellRouting.Fixed.LOCAL);
 
   /** The rank of an event in the workspace's own group, which no other event can hide. */
   private static final int OWN_GROUP = 0;
@@ -108,22 +108,24 @@ final class SeatsioHomes {
         path,
         RouteScope.EVENT.fits(SeatsioWire.PREFIX + path)
             ? homeOf(exchange -> List.of(exchange.param("event")))
-            : ANY_CELL,
+            : CellRouting.anyCell(),
         endpoint);
   }
 
   /** The one cell of a request's events. The endpoint reports those that are unknown. */
   CellRouting.Chosen homeOf(Keys keys) {
-    return exchange -> {
-      List<Match> matches =
-          List.copyOf(find(exchange.credential().workspace(), parse(exchange, keys)).values());
-      for (Match match : matches) {
-        if (match.cell != matches.getFirst().cell) {
-          throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, match.key).toException();
-        }
-      }
-      return matches.isEmpty() ? cells.directory().self() : matches.getFirst().cell;
-    };
+    return new LookedUpHome(
+        new HomeCalls(cells, homes),
+        exchange -> {
+          List<Match> matches =
+              List.copyOf(find(exchange.credential().workspace(), parse(exchange, keys)).values());
+          for (Match match : matches) {
+            if (match.cell != matches.getFirst().cell) {
+              throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, match.key).toException();
+            }
+          }
+          return matches.isEmpty() ? "" : matches.getFirst().key;
+        });
   }
 
   /** The home of the workspace's own group, which its first event chooses. */

@@ -51,7 +51,7 @@ record BasketEndpoints(
             .returning(201, Basket.class)
             .handle(exchange -> basketResponse(201, opener.open(exchange))),
         Route.get(BASKET_PATH, WORKSPACE, SECRET)
-            .routedTo(CellRouting.Fixed.LOCAL)
+            .routedTo(CellRouting.anyCell())
             .allowing(READER, BOX_OFFICE)
             .returning(200, Basket.class)
             .handle(

@@ -58,7 +58,11 @@ final class BasketService {
     Query query = new Query(requester, List.of(basket), null, true);
     CellDirectory directory = calls.cells().directory();
     List<Member> own = findIn(Set.of(directory.self()), query).orders();
-    if (!directory.isDivided() || isProvablyWhole(requester, basket, own)) {
+    if (!directory.isDivided()
+        || isProvablyWhole(requester, basket, own)
+        // A basket from before cells is split only by a move.
+        || (calls.cells().moves().all().isEmpty()
+            && derivesFrom(BasketNames.seed(basket), requester, own))) {
       return own;
     }
     try {
@@ -84,15 +88,19 @@ final class BasketService {
   boolean isProvablyWhole(Requester requester, String basket, List<Member> orders) {
     Set<String> groups = orders.stream().map(Member::group).collect(Collectors.toSet());
     // A moving group may have been found in two cells.
-    if (orders.isEmpty() || groups.size() < orders.size()) {
-      return false;
-    }
-    RequestKey seed = BasketNames.seed(basket, groups);
+    return groups.size() == orders.size()
+        && derivesFrom(BasketNames.seed(basket, groups), requester, orders);
+  }
+
+  private boolean derivesFrom(RequestKey seed, Requester requester, List<Member> orders) {
     OrderKeys keys = orderKeys.apply(requester.workspace());
-    return orders.stream()
-        .allMatch(
-            each ->
-                keys.deriveIds(each.group(), seed, 0).idempotencyId().equals(each.idempotencyId()));
+    return !orders.isEmpty()
+        && orders.stream()
+            .allMatch(
+                each ->
+                    keys.deriveIds(each.group(), seed, 0)
+                        .idempotencyId()
+                        .equals(each.idempotencyId()));
   }
 
   Found findInAll(Query query) throws InterruptedException {

@@ -19,7 +19,8 @@ public final class BasketsFeature extends ApiFeature {
     BasketService baskets =
         new BasketService(
             calls,
-            new LocalBasketOrders(context.shards(), orders, orderOperations, opener),
+            new LocalBasketOrders(
+                context.shards(), orders, orderOperations, opener, context.homes()),
             workspace -> orders.keysOf(context.catalogue(), workspace));
     BasketOperations operations = new BasketOperations(baskets);
     addRoutes(

@@ -11,6 +11,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
@@ -45,7 +46,11 @@ import java.util.stream.Stream;
 
 /** Reads and changes the orders that baskets have in this cell. */
 record LocalBasketOrders(
-    ShardRouter shards, OrderService orders, OrderOperations operations, OrderOpener opener) {
+    ShardRouter shards,
+    OrderService orders,
+    OrderOperations operations,
+    OrderOpener opener,
+    EventHomes homes) {
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
   /** An order, and the key of an event through which it is found. */
@@ -97,6 +102,7 @@ record LocalBasketOrders(
   }
 
   private Member toMember(Requester requester, Entry entry) {
+    homes.requireNotPaused(entry.event);
     LoadedOrder found =
         orders.find(WorkspaceScope.of(requester.workspace()), entry.event, entry.reference);
     OrderView order = found.order();

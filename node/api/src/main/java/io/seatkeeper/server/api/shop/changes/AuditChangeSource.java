@@ -176,4 +176,9 @@ final class AuditChangeSource implements ChangeSource {
   String shardName() {
     return shard.name();
   }
+
+  /** Passes the entries before the next record, because another cell may be waiting for that. */
+  void skipTo(AuditRecord next) {
+    position = position.max(Position.before(next.index()));
+  }
 }

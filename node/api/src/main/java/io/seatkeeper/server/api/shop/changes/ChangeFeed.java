@@ -174,6 +174,7 @@ final class ChangeFeed implements MoveParticipant {
       if (arrival.shard().equals(auditSource.shardName())
           && arrival.index() < next.index()
           && isUnread.test(ChangeFeedCursor.parse(arrival.cursor()))) {
+        auditSource.skipTo(next);
         return true;
       }
     }

@@ -196,10 +196,13 @@ public final class TillEndpoints {
     EventMetadata metadata = findEvent(exchange, body.event(), reference);
     LoadedOrder found = orderService.findLatest(metadata, reference);
     OrderView order = found.order();
-    tills.requireOpen(metadata.workspace(), till, order.currency());
     String start = body.way() + "/" + till + "/" + reference + "/";
     boolean done =
         !order.refunds().isEmpty() && order.refunds().getLast().refund().startsWith(start);
+    // The retry of a refund that raced with the closing must still correct the sums.
+    if (order.refundDue() > 0 || !done) {
+      tills.requireOpen(metadata.workspace(), till, order.currency());
+    }
     if (order.refundDue() == 0 && !done) {
       throw Problem.of(Rejection.REFUND_NOT_DUE, reference).toException();
     }
