@@ -158,12 +158,10 @@ class CellMoveTest {
                     .isEqualTo(order));
     Response feed = eu.get("/v1/changes?event=busy&types=order.opened&limit=1000");
     assertThat(
-            feed.list("items").stream()
-                .map(
-                    item ->
-                        ((Number) ((Map<?, ?>) ((Map<?, ?>) item).get("data")).get("version"))
-                            .longValue())
-                .toList())
+            new JsonObject(feed.body())
+                .getJsonArray("items").stream()
+                    .map(item -> ((JsonObject) item).getJsonObject("data").getLong("version"))
+                    .toList())
         .hasSameSizeAs(bought)
         .isSorted();
   }

@@ -77,6 +77,9 @@ final class PhoneNetwork implements AutoCloseable {
     requests.clear();
     bytes.clear();
     try (Page page = person.newPage()) {
+      page.onPageError(error -> System.out.println("[pages] " + path + ": " + error));
+      page.onRequestFailed(
+          request -> System.out.println("[pages] " + request.url() + ": " + request.failure()));
       page.addInitScript(FIRST_BUTTON);
       page.navigate(origin + path, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
       Map<?, ?> first = (Map<?, ?>) page.waitForFunction("() => window.firstButton").jsonValue();

@@ -7,13 +7,19 @@ import static io.seatkeeper.systemtests.TwoCells.open;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -108,5 +114,44 @@ class RestoredCellTest {
 
     assertThat(shop.on(cells.us).orderOf("Stalls-A-1")).isEqualTo(order.order());
     assertThat(column(cells.us.get("/v1/events"), "key")).containsExactly("early", "west");
+  }
+
+  @Test
+  void shouldNotUndoAMoveByRestoringEitherCellToAnEarlierTime() throws Exception {
+    for (TestServer node : List.of(cells.eu, cells.us)) {
+      node.server()
+          .startBackup(
+              new BackupSettings(
+                  Files.createDirectories(backupOf(node)), 1000, Duration.ofDays(1).toMillis()),
+              "n1");
+    }
+    new TestShop(cells.eu, "early", 600_000).buy("Stalls-A-1");
+    cells.eu.advance(Duration.ofSeconds(5));
+    cells.us.advance(Duration.ofSeconds(5));
+    long before = Math.max(cells.eu.restorePoint(), cells.us.restorePoint());
+    cells.eu.advance(Duration.ofSeconds(5));
+    cells.eu.moveToCell("early", "us");
+    cells.eu.advance(Duration.ofSeconds(5));
+
+    ClusterRestore.Report source = restoreTo(before, cells.eu);
+
+    assertThat(source.complete()).isTrue();
+    assertThat(source.events()).isZero();
+    assertThat(source.notices()).anyMatch(notice -> notice.contains("early have since moved"));
+    assertThatThrownBy(() -> restoreTo(before, cells.us))
+        .hasMessageContaining("early moved into this cell after the restore point");
+  }
+
+  private Path backupOf(TestServer node) {
+    return folder.resolve("backup-" + node.router().cells().self());
+  }
+
+  private ClusterRestore.Report restoreTo(long wallMillis, TestServer node) throws Exception {
+    node.closeWithBackup();
+    return ClusterRestore.restore(
+        RestorePoint.find(backupOf(node), wallMillis),
+        folder.resolve("from-" + backupOf(node).getFileName()),
+        true,
+        node.time());
   }
 }

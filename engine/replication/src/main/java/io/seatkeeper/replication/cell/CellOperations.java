@@ -124,7 +124,7 @@ public final class CellOperations {
     List<String> blockers = requireMoves().retirementBlockers();
     return blockers.isEmpty()
         ? "The cell has no events. Once all readers of the change feed have caught up, remove it"
-              + " with 'admin cells --remove', and stop its nodes."
+            + " with 'admin cells --remove', and stop its nodes."
         : String.join("\n", blockers) + "\nRepeat this command to see the progress.";
   }
 }

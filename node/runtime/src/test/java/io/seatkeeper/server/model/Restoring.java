@@ -59,6 +59,8 @@ final class Restoring {
     mark(run, "reconcile");
     for (TestServer cell : run.node.cells()) {
       run.node.enterAt(cell);
+      // Replays go to the last cell, and these routes answer for one.
+      run.history.removeIf(sent -> sent.route().contains("/v1/restore/"));
       for (Workspace workspace : run.node.workspaces) {
         JsonObject result =
             run.change(

@@ -40,8 +40,8 @@ class CellModelTest {
           try {
             assertThat(withMoves(seed, links).play(run)).isEmpty();
           } catch (AssertionError | RuntimeException e) {
-            faults.put(seed, e + "\n" + String.join("\n", run.log));
-            System.out.println("Seed " + seed + ": " + faults.get(seed));
+            faults.put(seed, e.toString());
+            System.out.println("Seed " + seed + ": " + e + "\n" + String.join("\n", run.log));
             e.printStackTrace(System.out);
           }
         } while (!faults.containsKey(seed++) && seed < end && !node.isUsedUp());

@@ -52,6 +52,8 @@ public final class GroupFences {
   }
 
   /**
+   * The fence of one move.
+   *
    * @param batch the number of the last batch that was imported
    */
   @Json

@@ -277,6 +277,13 @@ public final class GlobalDataReplicator {
       }
       Set<Item> own = Set.copyOf(type.list().items());
       for (Item item : list.on(other, new Type(type.name())).items) {
+        if (type instanceof GlobalWorkspaces
+            && own.stream().noneMatch(each -> each.path().equals(item.path()))) {
+          throw new PeerRefusedException(
+              "The cell "
+                  + other.name()
+                  + " has gone live since the restore point. Restore this cell to a later time.");
+        }
         if (item.hash() == 0 && !own.contains(item)) {
           type.store(
               item,

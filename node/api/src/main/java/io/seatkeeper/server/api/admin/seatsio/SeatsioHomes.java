@@ -117,14 +117,21 @@ final class SeatsioHomes {
     return new LookedUpHome(
         new HomeCalls(cells, homes),
         exchange -> {
-          List<Match> matches =
-              List.copyOf(find(exchange.credential().workspace(), parse(exchange, keys)).values());
+          String workspace = exchange.credential().workspace();
+          List<String> named = parse(exchange, keys);
+          List<Match> matches = List.copyOf(find(workspace, named).values());
+          if (matches.isEmpty()) {
+            // The event may have been deleted. Its group has the response for a retry.
+            return !named.isEmpty() && homes.hasHome(named.getFirst())
+                ? named.getFirst()
+                : workspace;
+          }
           for (Match match : matches) {
             if (match.cell != matches.getFirst().cell) {
               throw Problem.of(Rejection.EVENTS_IN_DIFFERENT_GROUPS, match.key).toException();
             }
           }
-          return matches.isEmpty() ? "" : matches.getFirst().key;
+          return matches.getFirst().key;
         });
   }
 

@@ -135,6 +135,11 @@ public final class EventHomes {
     return common == null ? cells.directory().self() : common;
   }
 
+  /** Whether an event's group exists in any cell, even if all its events were deleted. */
+  public boolean hasHome(String event) throws InterruptedException {
+    return find(groupOf(event)) != null;
+  }
+
   private @Nullable Integer find(String group) throws InterruptedException {
     Integer home = findStored(group);
     if (home == null && PlacementGroupNameCheck.checkGroup(group) == null) {

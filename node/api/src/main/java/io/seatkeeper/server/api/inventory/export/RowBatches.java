@@ -53,6 +53,8 @@ public record RowBatches<T>(List<String> columns, Iterator<List<T>> batches, Run
   }
 
   /**
+   * Writes the rows to a table.
+   *
    * @param table has its header already
    * @param writer adds one row to it
    */

@@ -71,6 +71,8 @@ public final class CellExport<T> {
       BackgroundBudget budget,
       TimeSource time) {
     /**
+     * Defines an export.
+     *
      * @param name sent between nodes, so it never changes
      */
     public <T> CellExport<T> define(String name, RowFormat<T> format, Source<T> source) {
