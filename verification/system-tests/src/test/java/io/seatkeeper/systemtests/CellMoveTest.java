@@ -303,4 +303,15 @@ class CellMoveTest {
         .hasMessageContaining("no group nothing");
     assertThatThrownBy(() -> us.moveToCell("early", "mars")).hasMessageContaining("no cell mars");
   }
+
+  @Test
+  void shouldGiveARetiringCellNoEvents() {
+    eu.admin(setup -> setup.retireCell("us", true));
+    try {
+      assertThat(TwoCells.createIn(eu, "late", "america").body()).contains("being retired");
+      assertThatThrownBy(() -> eu.moveToCell("early", "us")).hasMessageContaining("being retired");
+    } finally {
+      eu.admin(setup -> setup.retireCell("us", false));
+    }
+  }
 }

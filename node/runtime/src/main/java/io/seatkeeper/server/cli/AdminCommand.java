@@ -354,6 +354,7 @@ public final class AdminCommand implements Runnable {
               setup.move(group, target);
               System.out.println("Group " + group + " is on " + target + " now.");
             } else {
+              System.out.println("Moving. If this is interrupted, repeat it to learn the outcome.");
               setup.moveToCell(group, cell);
               System.out.println("Group " + group + " is in the cell " + cell + " now.");
             }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.cell.CellChannels;
+import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.server.cell.Cells;
@@ -44,9 +45,13 @@ final class CellPort implements AutoCloseable {
     return port;
   }
 
-  /** Null until the port is open. */
-  @Nullable CellProxy proxy() {
-    return proxy;
+  /** Fails until the port is open. */
+  CellProxy proxyTo(Cell cell) {
+    CellProxy open = proxy;
+    if (open == null) {
+      throw Cells.unavailable(cell).toException();
+    }
+    return open;
   }
 
   void start(Cells cells, Listeners listeners) {

@@ -3,24 +3,19 @@ package io.seatkeeper.server.http;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.cell.Cells;
-import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.CellRouting.Fixed;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.exchange.RequestPipeline;
 import io.seatkeeper.server.exchange.ResponseWriter;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.gateway.CellProxy;
-import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
-import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.ticketing.page.PageHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
@@ -28,11 +23,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.http.HttpServerResponse;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /** Serves each request in the cells that its route's {@link CellRouting} selects. */
@@ -53,13 +47,6 @@ record CellRouter(
    */
   private static final String KEY_HEADER = "seatkeeper-cell-key";
 
-  /** A part's {@link CellMoves#settledMillis}. */
-  private static final String SETTLED_HEADER = "seatkeeper-cell-settled";
-
-  /** Copied to a merged response from the first cell that has succeeded. */
-  private static final List<String> MERGED_HEADERS =
-      List.of(RequestPipeline.SEATKEEPER_TOKEN.toString(), CommandDispatcher.REPEATED_HEADER);
-
   Route wrapRoute(Route route) {
     if (cells.isStandalone() || route.cells() == Fixed.LOCAL) {
       return route;
@@ -75,7 +62,7 @@ record CellRouter(
               retryDuringMoves(exchange, route);
               serveForwarded(exchange, route, route.cells());
             } else {
-              servePart(exchange, route);
+              new MergedRequests(cells, port, time).servePart(exchange, route);
             }
           } else if (cells.directory().isDivided()) {
             exchange.request().headers().remove(HOPS_HEADER).remove(CellResponses.PART_HEADER);
@@ -89,7 +76,8 @@ record CellRouter(
 
   /** Does what the error asks of the client, so that a move is only a delay. */
   private void retryDuringMoves(Exchange exchange, Route route) {
-    long deadline = time.nanos() + CellMoves.PATIENCE.toNanos();
+    // Set at the first failure, because a payment may have waited for its provider before.
+    AtomicReference<Long> deadline = new AtomicReference<>();
     Runnable again =
         () -> {
           try {
@@ -100,7 +88,10 @@ record CellRouter(
         };
     exchange.retryOn(
         problem -> {
-          boolean retries = CellMoves.isCausedByMove(problem) && time.nanos() - deadline < 0;
+          deadline.compareAndSet(null, time.nanos() + CellMoves.PATIENCE.toNanos());
+          boolean retries =
+              CellMoves.isCausedByMove(problem)
+                  && time.nanos() - Objects.requireNonNull(deadline.get()) < 0;
           if (retries) {
             exchange
                 .loop()
@@ -117,14 +108,6 @@ record CellRouter(
       case CellRouting.Home _ -> dispatch(exchange, route, routing);
       case Fixed _, CellRouting.Chosen _, CellRouting.Merged _ -> serveHere(exchange, route);
     }
-  }
-
-  private void servePart(Exchange exchange, Route route) {
-    // An error, such as "not found", needs it too.
-    HttpServerResponse response = exchange.request().response();
-    response.headersEndHandler(
-        _ -> response.putHeader(SETTLED_HEADER, Long.toString(cells.moves().settledMillis())));
-    serveHere(exchange, route);
   }
 
   private void requireTarget(Exchange exchange) {
@@ -149,7 +132,9 @@ record CellRouter(
       case CellRouting.Chosen chosen -> exchange.offload(() -> chosen.choose(exchange), serve);
       case CellRouting.Conditional conditional ->
           dispatch(exchange, route, conditional.rule().apply(exchange));
-      case CellRouting.Merged merged -> serveInAll(exchange, route, merged);
+      case CellRouting.Merged merged ->
+          new MergedRequests(cells, port, time)
+              .serveInAll(exchange, route, merged, received(exchange, route));
       case CellRouting.Home home -> {
         List<String> events = home.events().apply(exchange);
         events.forEach(homes::requireNotPaused);
@@ -172,7 +157,7 @@ record CellRouter(
     }
     Cell cell = cells.numbered(number);
     countHop(exchange.request(), cell);
-    proxyTo(cell).forward(cell, received(exchange, route), exchange.handOverToProxy());
+    port.proxyTo(cell).forward(cell, received(exchange, route), exchange.handOverToProxy());
   }
 
   private void countHop(HttpServerRequest request, Cell next) {
@@ -209,74 +194,6 @@ record CellRouter(
         });
   }
 
-  private void serveInAll(Exchange exchange, Route route, CellRouting.Merged merged) {
-    long beganNanos = time.nanos();
-    CellProxy.Received received = received(exchange, route);
-    List<Future<CellProxy.Part>> parts =
-        cells.directory().active().stream()
-            .map(
-                cell ->
-                    cell.number() == cells.directory().self()
-                        ? proxyTo(cell)
-                            .fetchOwn(
-                                cell.withCluster(cells.registry().clusterId()),
-                                port.number(),
-                                received)
-                        : proxyTo(cell).fetch(cell, received))
-            .toList();
-    Future.join(parts)
-        .onComplete(
-            _ ->
-                exchange.offloadUnlimited(
-                    () -> {
-                      // A buyer's write fails in a cell whose group is moving, and must not wait
-                      // for other groups.
-                      if (route.access() == RouteAccess.SECRET
-                          || route.method().equals(HttpMethod.GET)) {
-                        requireSettled(parts, beganNanos);
-                      }
-                      return merge(exchange, merged, parts);
-                    },
-                    exchange::respond));
-  }
-
-  /** If a cell is unreachable, the merge decides whether the rest is of use. */
-  private void requireSettled(List<Future<CellProxy.Part>> parts, long sinceNanos) {
-    long elapsedMillis = Duration.ofNanos(time.nanos() - sinceNanos).toMillis();
-    if (parts.stream().allMatch(Future::succeeded)
-        && parts.stream()
-            .flatMap(part -> part.result().headers().getAll(SETTLED_HEADER).stream())
-            .anyMatch(settled -> Long.parseLong(settled) < elapsedMillis)) {
-      throw CellMoves.unsettled();
-    }
-  }
-
-  private static ApiResponse merge(
-      Exchange exchange, CellRouting.Merged merged, List<Future<CellProxy.Part>> parts) {
-    List<CellProxy.Part> successes = new ArrayList<>();
-    List<Problem> errors = new ArrayList<>();
-    for (Future<CellProxy.Part> part : parts) {
-      if (part.failed()) {
-        errors.add(Problems.of(part.cause()));
-      } else if (part.result().status() >= 400) {
-        errors.add(Json.lenientType(Problem.class).fromJson(part.result().body().getBytes()));
-      } else {
-        successes.add(part.result());
-      }
-    }
-    ApiResponse response =
-        merged
-            .merge()
-            .apply(
-                exchange,
-                new CellResponses(successes.stream().map(CellProxy.Part::body).toList(), errors));
-    for (String name : MERGED_HEADERS) {
-      String value = successes.getFirst().headers().get(name);
-      response = value == null ? response : response.withHeader(name, value);
-    }
-    return response;
-  }
-
   private static CellProxy.Received received(Exchange exchange, Route route) {
     exchange
         .request()
@@ -306,20 +223,12 @@ record CellRouter(
                 } else {
                   Cell cell = cells.numbered(number);
                   countHop(request, cell);
-                  proxyTo(cell)
+                  port.proxyTo(cell)
                       .forward(cell, new CellProxy.Received(request, null, false), _ -> {});
                 }
                 return number;
               })
           .onFailure(failure -> writer.reject(request, Problems.of(failure)));
     };
-  }
-
-  private CellProxy proxyTo(Cell cell) {
-    CellProxy proxy = port.proxy();
-    if (proxy == null) {
-      throw Cells.unavailable(cell).toException();
-    }
-    return proxy;
   }
 }

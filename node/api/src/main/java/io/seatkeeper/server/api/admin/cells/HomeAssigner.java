@@ -150,11 +150,18 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
     Comparator<Map.Entry<Cell, Load>> sturdiestFirst =
         Comparator.comparingInt(
             each -> -Math.min(ClusterConfig.VOTERS, each.getKey().addresses().size()));
-    return load.onReachable(candidates, new Empty()).entrySet().stream()
+    Map<Cell, Load> loads = load.onReachable(candidates, new Empty());
+    if (loads.size() == candidates.size() && loads.values().stream().allMatch(Load::retiring)) {
+      throw Problems.invalidValue(
+          "/region", "The cell in that region is being retired. Use another region.");
+    }
+    return loads.entrySet().stream()
+        .filter(each -> !each.getValue().retiring)
         .min(
-            Comparator.comparing((Map.Entry<Cell, Load> each) -> each.getValue().retiring)
-                // A cell that spans regions stores the event in the others too.
-                .thenComparing(each -> region != null && each.getKey().regions().size() > 1)
+            // A cell that spans regions stores the event in the others too.
+            Comparator.comparing(
+                    (Map.Entry<Cell, Load> each) ->
+                        region != null && each.getKey().regions().size() > 1)
                 .thenComparing(sturdiestFirst)
                 .thenComparingInt(each -> each.getValue().events))
         .orElseThrow(() -> Cells.unavailable(candidates.getFirst()).toException())

@@ -15,6 +15,8 @@ import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMove.Phase;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -99,7 +101,10 @@ public final class CellMover {
                         "There is no cell " + cellName + ". See 'admin cells'."));
     ShardPlacementView placed = log.placement(group);
     if (placed == null && cells.directory().isPrimary()) {
-      throw new PeerRefusedException("There is no group " + group + ". See 'admin groups'.");
+      throw new PeerRefusedException(
+          "There is no group "
+              + group
+              + ". A group is the part of an event's key before the dot; see 'admin groups'.");
     }
     int self = cells.directory().self();
     int home = placed == null ? Cell.PRIMARY : Cell.ofPlacement(placed).orElse(self);
@@ -118,8 +123,17 @@ public final class CellMover {
               + (cells.moves().phaseOf(group) == Phase.COMMITTING
                   ? " is paused until the destination responds: "
                   : " was not moved: ")
-              + Problems.of(e).detail());
+              + describe(Problems.of(e)));
     }
+  }
+
+  /** The API's advice on idempotency keys does not apply to an operator. */
+  private static String describe(Problem problem) {
+    return problem.code().equals(ProblemCode.CELL_UNAVAILABLE.name())
+        ? "The cell "
+            + String.join(", ", Objects.requireNonNull(problem.objects()))
+            + " cannot be reached. Repeat the command later."
+        : problem.detail();
   }
 
   /** Returns once the group is active at the destination. */

@@ -112,10 +112,8 @@ public final class QueueEndpoints {
           String buyer = signed.isEmpty() && registered != null ? registered : signed;
           long inside = status.insideMillis();
           HoldToken token =
-              exchange
-                  .credential()
-                  .tokens()
-                  .issue(random, tokenLeaseConverter.nowMillis(), Math.max(1, inside), buyer);
+              tokenLeaseConverter.issue(
+                  exchange.credential().tokens(), random, Math.max(1, inside), buyer);
           dispatcher.submitAsync(
               exchange,
               List.of(event),

@@ -344,10 +344,7 @@ public final class WaitingRoomEndpoints {
           long inside =
               Math.max(1, Math.min(standing.settings().insideMillis(), standing.maxHoldMillis()));
           HoldToken token =
-              exchange
-                  .credential()
-                  .tokens()
-                  .issue(random, tokenLeaseConverter.nowMillis(), inside, buyer);
+              tokenLeaseConverter.issue(exchange.credential().tokens(), random, inside, buyer);
           LetIn command =
               new LetIn(metadata.number(), tokenLeaseConverter.toLease(metadata.shard(), token));
           Reply reply = dispatcher.submit(metadata, Request.unkeyed(command));
