@@ -145,15 +145,7 @@ public final class TourBenchCommand implements Callable<Integer> {
 
   private static void report(LocalCluster cluster, LocalNode node)
       throws IOException, InterruptedException {
-    long heap =
-        NodeMemoryProbe.liveHeapBytes(
-            cluster.status().member(node.name()).orElseThrow().process().pid());
-    System.out.printf(
-        Locale.ROOT,
-        "%s: %,d MB of live heap, %,d MB on disk%n",
-        node.name(),
-        heap / 1_000_000,
-        sizeOf(node.data().toFile()) / 1_000_000);
+    System.out.println(node.name());
     try (HttpClient client = HttpClient.newHttpClient()) {
       HttpRequest metrics =
           HttpRequest.newBuilder(node.url().resolve("/metrics"))
@@ -166,6 +158,15 @@ public final class TourBenchCommand implements Callable<Integer> {
           .filter(LIMIT.asMatchPredicate())
           .forEach(line -> System.out.println("  " + line));
     }
+    // Last, because the full collection pauses the node.
+    long heap =
+        NodeMemoryProbe.liveHeapBytes(
+            cluster.status().member(node.name()).orElseThrow().process().pid());
+    System.out.printf(
+        Locale.ROOT,
+        "  %,d MB of live heap, %,d MB on disk%n",
+        heap / 1_000_000,
+        sizeOf(node.data().toFile()) / 1_000_000);
   }
 
   /** Counts nothing for a file that the node deletes meanwhile. */
