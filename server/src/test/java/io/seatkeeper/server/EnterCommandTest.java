@@ -53,11 +53,10 @@ class EnterCommandTest {
   }
 
   @Test
-  void shouldNotBootstrapACellWhileASeedIsSilent() throws IOException {
-    cell = "us";
+  void shouldBootstrapANamedPrimaryCellBeforeItsOtherSeedsStart() throws IOException {
+    cell = "eu";
 
-    assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.NOT_VERIFIED);
-    assertThat(data("n1")).doesNotExist();
+    assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.OK);
   }
 
   @Test
@@ -66,7 +65,7 @@ class EnterCommandTest {
 
     try (ClusterSetup other = new ClusterSetup(Configuration.read(yaml("n2")).node());
         var _ = other.openEmptySeedsCheck()) {
-      assertThat(enter("n1", "--founder n1")).isEqualTo(ExitCode.OK);
+      assertThat(enter("n1", "--founder n1 --require-empty-seeds")).isEqualTo(ExitCode.OK);
     }
   }
 

@@ -31,8 +31,8 @@ import picocli.CommandLine.Option;
           + " that option once the cluster exists, or use --require-empty-seeds: otherwise that"
           + " node bootstraps a second cluster if it loses its directory and cannot reach any"
           + " seed.",
-      "A node with 'node.cell' founds or joins that cell, and needs no --founder. It bootstraps a"
-          + " cluster only if every seed confirms that it is empty."
+      "A node with 'node.cell' founds or joins that cell, and needs no --founder unless it is the"
+          + " primary cell."
     })
 final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   /** The delay between join attempts. */
@@ -83,8 +83,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   private int ensureInitialised(ClusterSetup setup) {
     if (setup.isInitialised()) {
       System.out.println("The data directory is already initialised.");
-    } else if (requireEmptySeeds || hasCell()) {
-      // A silent seed may be the primary cell, behind a broken link.
+    } else if (requireEmptySeeds) {
       joinOrAwaitEmptySeeds(setup);
     } else {
       joinWithTimeout(setup);
@@ -103,7 +102,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
     for (var failure = tryJoin(setup); failure != null; failure = tryJoin(setup)) {
       if (TimeSource.SYSTEM.nanos() - began < timeoutNanos) {
         pause();
-      } else if (founds) {
+      } else if (founds && failure instanceof PeerUnreachableException) {
         bootstrap(setup);
         return;
       } else {
@@ -113,8 +112,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
   }
 
   private void joinOrAwaitEmptySeeds(ClusterSetup setup) {
-    long began = TimeSource.SYSTEM.nanos();
-    long reminded = began - REMINDER_NANOS;
+    long reminded = TimeSource.SYSTEM.nanos() - REMINDER_NANOS;
     try (EmptySeeds seeds = setup.openEmptySeedsCheck()) {
       for (var failure = tryJoin(setup); failure != null; failure = tryJoin(setup)) {
         String status = "Waiting for a cluster. " + failure.getMessage();
@@ -128,10 +126,7 @@ final class ClusterAutoJoinCommand extends AdminCommand.Subcommand {
               "Not bootstrapping: %s may hold a cluster's data. %s"
                   .formatted(String.join(", ", unconfirmed), status);
         }
-        if (!requireEmptySeeds
-            && TimeSource.SYSTEM.nanos() - began >= TimeUnit.SECONDS.toNanos(seconds)) {
-          throw failure;
-        }
+
         if (TimeSource.SYSTEM.nanos() - reminded >= REMINDER_NANOS) {
           reminded = TimeSource.SYSTEM.nanos();
           System.out.println(status);
