@@ -162,6 +162,7 @@ export class OfficeDesk {
     let left = count;
     const items = [];
     const buyers = new Map();
+    const unreachable = new Set();
     let next = null;
     do {
       const mark = path.includes('?') ? '&' : '?';
@@ -169,9 +170,10 @@ export class OfficeDesk {
       const page = await this.get(`${path}${after}`);
       items.push(...page.items);
       page.names?.forEach(({ order, name }) => buyers.set(order, name));
+      page.unreachableCells?.forEach((cell) => unreachable.add(cell));
       next = page.next ?? null;
     } while (next !== null && --left > 0);
-    return { items, buyers, more: next !== null };
+    return { items, buyers, more: next !== null, unreachable: [...unreachable] };
   }
 }
 

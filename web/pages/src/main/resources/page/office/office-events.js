@@ -80,13 +80,14 @@ export class OfficeEvents extends OfficePart {
 
   async loadLists() {
     const { search, pages } = this;
-    const list = (period, limit) => this.desk.names.list(`/v1/${period}-events?${new URLSearchParams({ limit, search })}`, pages[period]);
+    const list = (period, limit) => this.desk.names.listReachable(period, { limit, search }, pages[period]);
     try {
       const [upcoming, past] = await Promise.all([list('upcoming', UPCOMING_PAGE), list('past', PAST_PAGE)]);
-      const none = !search && upcoming.items.length + past.items.length === 0;
+      const cells = [...new Set([...upcoming.unreachable, ...past.unreachable])].join(', ');
+      const none = !search && !cells && upcoming.items.length + past.items.length === 0;
       this.welcome = none && this.owns && !(await this.desk.get('/v1/profile')).name;
       if (search === this.search && pages === this.pages) {
-        Object.assign(this, { upcoming, past, failure: '' });
+        Object.assign(this, { upcoming, past, failure: cells && text('eventsMissing', { cells }) });
       }
     } catch (error) {
       this.failure = error.message;
@@ -114,7 +115,7 @@ export class OfficeEvents extends OfficePart {
         <label class="grow">${text('searchEvents')} <input id="event-search" type="search" maxlength="200" autocomplete="off" @search=${this.find}></label>
         <button class="go low" id="find-events">${text('findEvents')}</button></form>` : nothing}
       ${this.welcome ? html`<setup-welcome .desk=${this.desk}></setup-welcome>`
-        : html`<div class="card stack">${this.upcoming === null ? html`<p class="hint">${text('moment')}</p>` : this.renderEvents()}</div>`}
+        : this.failure && this.events.length === 0 ? nothing : html`<div class="card stack">${this.upcoming === null ? html`<p class="hint">${text('moment')}</p>` : this.renderEvents()}</div>`}
       ${this.owns && this.events.length > 0 && this.desk.session.mode === 'test' ? html`<div class="card line ends"><p class="hint">${text('isTrial')}</p>
         <a class="button" id="to-real" href="#/real">${text('toReal')}</a></div>` : nothing}
       <office-deleted .desk=${this.desk} @back=${this.load}></office-deleted>

@@ -71,10 +71,26 @@ export class OfficeNames {
     return list;
   }
 
+  /**
+   * Falls back to the other cells' events while a cell is unreachable.
+   * @param {'upcoming' | 'past'} period
+   * @param {Record<string, string>} filter
+   * @param {number} pages
+   */
+  listReachable(period, filter, pages) {
+    const query = new URLSearchParams(filter);
+    return this.list(`/v1/${period}-events?${query}`, pages).catch((error) => {
+      if (error.code !== 'CELL_UNAVAILABLE') {
+        throw error;
+      }
+      return this.list(`/v1/reachable-events?${query}&past=${period === 'past'}`, pages);
+    });
+  }
+
   /** Updates `upcoming`, if the node answers. */
   async learnUpcoming() {
     if (Date.now() - this.upcomingAt > UPCOMING_FRESH_MILLIS) {
-      await this.list('/v1/upcoming-events?limit=500', Infinity).then(({ items }) => {
+      await this.listReachable('upcoming', { limit: '500' }, Infinity).then(({ items }) => {
         this.upcoming = items;
         this.upcomingAt = Date.now();
       }, () => null);

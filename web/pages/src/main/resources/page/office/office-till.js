@@ -19,6 +19,7 @@ import './till-sale.js';
 const text = textsOf('money');
 
 const MEMORY = 'seatkeeper:till';
+const LAST_KNOWN = 'seatkeeper:last-known-till';
 const CLOSED_PAGE = 50;
 
 /**
@@ -81,15 +82,31 @@ export class OfficeTill extends OfficePart {
     }
   }
 
-  load() {
+  /** @param {boolean} [counting] whether to show the sums, which must be current */
+  load(counting = false) {
     const { desk } = this;
-    const ask = () => Promise.all([
-      desk.pages('/v1/open-tills', Infinity), desk.pages(`/v1/closed-tills?limit=${CLOSED_PAGE}`, this.closedPages), desk.names.learnUpcoming(), desk.names.learn([this.event]),
-    ]);
+    const ask = async () => {
+      await Promise.all([desk.names.learnUpcoming(), desk.names.learn([this.event])]);
+      return Promise.all([desk.pages('/v1/open-tills', Infinity), desk.pages(`/v1/closed-tills?limit=${CLOSED_PAGE}`, this.closedPages)]).catch((error) => {
+        // Listing tills needs all cells, but selling with an open one does not.
+        const items = JSON.parse(this.memory.read(LAST_KNOWN) ?? '[]');
+        if (error.code !== 'CELL_UNAVAILABLE' || this.tills || items.length === 0) {
+          throw error;
+        }
+        return [{ items }, { items: [], more: false }];
+      });
+    };
     return this.latest(ask, (/** @type {{items: Till[], more: boolean}[]} */ [open, closed]) => {
       this.tills = [...open.items, ...closed.items];
       this.moreClosed = closed.more;
+      this.counting = counting;
+      this.remember();
     });
+  }
+
+  /** Stores this browser's till, without its sums. */
+  remember() {
+    this.memory.write(LAST_KNOWN, JSON.stringify(this.current ? [this.current] : [], ['till', 'name', 'currency', 'currencyDigits']));
   }
 
   loadMore() {
@@ -106,6 +123,7 @@ export class OfficeTill extends OfficePart {
   /** @param {Till} till */
   use({ till }) {
     this.memory.write(MEMORY, till);
+    this.remember();
     this.requestUpdate();
   }
 
@@ -143,15 +161,15 @@ export class OfficeTill extends OfficePart {
       const closed = await this.desk.post(`/v1/tills/${till.till}/closing`, { counted });
       this.counting = false;
       this.tills = (this.tills ?? []).map((one) => (one.till === closed.till ? closed : one));
+      this.remember();
       const { difference, currency, currencyDigits } = closed;
       this.say(difference === 0 ? text('till.right') : text('till.differs', { price: money(difference, currency, currencyDigits) }), difference === 0 ? 'good' : 'warn');
     });
   }
 
   /** Looks at the sums again, and asks for what is in the drawer. */
-  async count() {
-    await this.load();
-    this.counting = true;
+  count() {
+    return this.load(true);
   }
 
   /** @param {{event: string, order: string}} meant */

@@ -42,7 +42,7 @@ export class OrderSearch extends OfficePart {
     submit.preventDefault();
     const typed = /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#reference')).value.trim();
     return this.attempt(async () => {
-      const found = await this.search(typed);
+      const found = await this.search(typed).catch((error) => this.findInOwnEvent(typed, error));
       await this.desk.names.learnOf(found);
       const [only] = found;
       // What a shop has booked under a text of its own is no order, and has a page all the same.
@@ -91,6 +91,17 @@ export class OrderSearch extends OfficePart {
     const ask = () => this.desk.get(`/v1/orders/${encodeURIComponent(order)}`)
       .catch((/** @type {any} */ error) => (error.status === 404 ? { items: [] } : Promise.reject(error)));
     return /^\w{4}[- ]?\w{4}$/.test(order) ? (await ask()).items : [];
+  }
+
+  /**
+   * A search needs all cells, but reading an order of this event by its reference does not.
+   * @param {string} order
+   * @param {{code?: string}} failure of the search
+   * @returns {Promise<Listed[]>}
+   */
+  async findInOwnEvent(order, failure) {
+    const found = failure.code === 'CELL_UNAVAILABLE' && this.event && await this.desk.get(eventPath(this.event, 'orders', order)).catch(() => null);
+    return found ? [found] : Promise.reject(failure);
   }
 
   /** A list needs the whole width. */

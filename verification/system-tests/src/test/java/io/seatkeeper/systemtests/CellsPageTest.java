@@ -3,6 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ class CellsPageTest {
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     cells = new TwoCells(folder, 1, null);
+    TwoCells.open(cells.us, "west", "america");
   }
 
   @AfterAll
@@ -57,10 +59,68 @@ class CellsPageTest {
     }
   }
 
+  @Test
+  void shouldListTheReachableEventsAndNameTheMissingCell() {
+    try (BoxOfficeClerk clerk = clerkAt(cells.us, Look.PHONE).logIn()) {
+      clerk.find("a[href*=early]").waitFor();
+      cells.cut();
+
+      clerk.awaitText("This list is incomplete. The servers of “default”");
+      assertThat(clerk.find("tbody").innerHTML()).contains("west").doesNotContain("early");
+      clerk.checkLayout("office-events-cut");
+    } finally {
+      cells.heal();
+    }
+  }
+
+  @Test
+  void shouldSellAtAnOpenTillAfterAReloadDuringACut() {
+    try (BoxOfficeClerk clerk = clerkAt(cells.us, Look.LIGHT).logIn()) {
+      clerk.go("event/west/till");
+      clerk.click("#open-till");
+      clerk.find("#best").waitFor();
+      cells.cut();
+
+      clerk.page().reload();
+      clerk.click("#best");
+      clerk.click("#to-pay");
+      clerk.click("#cash");
+
+      assertThat(
+              cells
+                  .us
+                  .get("/v1/events/west/orders/" + clerk.find("#sold code").textContent())
+                  .json("state"))
+          .isEqualTo("captured");
+      clerk.checkLayout("till-cut");
+    } finally {
+      cells.heal();
+    }
+  }
+
+  @Test
+  void shouldFindAnOrderOfItsEventByReferenceDuringACut() {
+    String order = TwoCells.open(cells.us, "found", "america").buy("Stalls-A-1").order();
+    try (BoxOfficeClerk clerk = clerkAt(cells.us, Look.PHONE).logIn()) {
+      clerk.go("event/found/till");
+      clerk.click("#open-till");
+      clerk.fill("#reference", order);
+      cells.cut();
+
+      clerk.click("#find");
+
+      assertThat(clerk.find("#found h2").innerText()).contains(order);
+    } finally {
+      cells.heal();
+    }
+  }
+
+  private static BoxOfficeClerk clerkAt(TestServer node, Look look) {
+    return new BoxOfficeClerk(browser, look, "http://127.0.0.1:" + node.port(), node.secretKey());
+  }
+
   private static BoxOfficeClerk open() {
-    BoxOfficeClerk operator =
-        new BoxOfficeClerk(
-            browser, Look.LIGHT, "http://127.0.0.1:" + cells.eu.port(), cells.eu.secretKey());
+    BoxOfficeClerk operator = clerkAt(cells.eu, Look.LIGHT);
     operator.logIn("/admin/cluster").find("#cell-us .region").waitFor();
     return operator;
   }

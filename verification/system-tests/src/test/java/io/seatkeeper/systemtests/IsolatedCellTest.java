@@ -8,6 +8,8 @@ import static io.seatkeeper.systemtests.TwoCells.open;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.PaymentSettings;
@@ -18,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,6 +95,52 @@ class IsolatedCellTest {
         "the feed has the order",
         () -> column(cells.us.get("/v1/changes?event=alone"), "type").contains("order.paid"));
     assertThat(cells.us.delete("/admin/session").status()).isEqualTo(204);
+  }
+
+  @Test
+  void shouldAdmitFromItsWaitingRoom() {
+    TestShop shop = open(cells.us, "queued", "america");
+    succeeded(cells.us.put(shop.path("/waiting-room"), "{\"on\":true,\"puzzleBits\":0}"));
+    byte[] secret = "0123456789abcdef".getBytes(UTF_8);
+    cells.cut();
+
+    Response place =
+        succeeded(
+            cells.us.post(
+                shop.path("/line"),
+                JsonObject.of("slip", new QueueDrawHasher().entryHash("queued", secret)).encode(),
+                cells.us.publicKey()));
+    String entry =
+        JsonObject.of(
+                "secret",
+                secret,
+                "batch",
+                place.json("batch"),
+                "leaf",
+                place.json("leaf"),
+                "path",
+                place.json("path"))
+            .encode();
+    Supplier<Response> enter =
+        () -> cells.us.post(shop.path("/line/entries"), entry, cells.us.publicKey());
+    cells.us.advanceUntil(
+        "the buyer is admitted", Duration.ofSeconds(1), () -> enter.get().status() == 201);
+
+    assertThat(shop.hold((String) enter.get().json("holdToken"), "Stalls-A-1").status())
+        .isEqualTo(201);
+  }
+
+  @Test
+  void shouldListItsOwnEventsAndNameTheMissingCell() {
+    assertThat(cells.us.get("/v1/reachable-events").body())
+        .contains("early", "\"unreachableCells\":[]");
+    cells.cut();
+
+    Response partial = cells.us.get("/v1/reachable-events");
+
+    assertThat(column(partial, "key")).contains("west").doesNotContain("early");
+    assertThat(partial.list("unreachableCells")).isEqualTo(List.of("default"));
+    assertThat(column(cells.us.get("/v1/reachable-events?past=true"), "key")).isEmpty();
   }
 
   @Test

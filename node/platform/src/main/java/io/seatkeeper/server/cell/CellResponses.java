@@ -7,6 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The responses of all cells to one HTTP request, the primary cell's first. Reading them fails if
@@ -49,5 +50,12 @@ public record CellResponses(List<Buffer> bodies, List<Problem> errors) {
             ? ignoring(unknown).ignoring(ProblemCode.CELL_UNAVAILABLE)
             : new CellResponses(bodies, List.of());
     return relevant.parse(type).getFirst();
+  }
+
+  public List<String> unreachableCells() {
+    return errors.stream()
+        .filter(error -> error.code().equals(ProblemCode.CELL_UNAVAILABLE.name()))
+        .flatMap(error -> Objects.requireNonNull(error.objects()).stream())
+        .toList();
   }
 }

@@ -100,6 +100,7 @@ final class SampleRequests {
     get("/v1/charts/house/drawing?version=1");
     get("/v1/texts/de");
     get("/v1/events?limit=5&after=a");
+    get("/v1/reachable-events?search=show&limit=5&past=false");
     get("/v1/upcoming-events?search=show&limit=5&after=0/a");
     get("/v1/past-events?search=show&limit=5&after=0/a");
     get("/v1/cluster/series?seconds=5");

@@ -11,11 +11,15 @@ import io.seatkeeper.server.api.admin.events.EventIndex.Position;
 import io.seatkeeper.server.api.admin.events.EventIndex.Search;
 import io.seatkeeper.server.api.admin.events.EventResponses.Event;
 import io.seatkeeper.server.api.admin.events.EventResponses.Events;
+import io.seatkeeper.server.api.admin.events.EventResponses.ReachableEvents;
+import io.seatkeeper.server.api.inventory.export.SeatListQuery;
+import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.cell.MergedPage;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -57,32 +61,40 @@ final class EventListEndpoints {
             .integerQuery("limit")
             .query("after")
             .returning(200, Events.class)
-            .handle(this::listByKey),
+            .handle(exchange -> ApiResponse.json(200, listByKey(exchange))),
         Route.read("/v1/upcoming-events", WORKSPACE, SECRET)
             .routedTo(merging(EventListEndpoints::cursorOf, BY_DATE))
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
             .returning(200, Events.class)
-            .handle(exchange -> listByDate(exchange, false)),
+            .handle(exchange -> ApiResponse.json(200, listByDate(exchange, false))),
         Route.read("/v1/past-events", WORKSPACE, SECRET)
             .routedTo(merging(EventListEndpoints::cursorOf, BY_DATE.reversed()))
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
             .returning(200, Events.class)
-            .handle(exchange -> listByDate(exchange, true)));
+            .handle(exchange -> ApiResponse.json(200, listByDate(exchange, true))),
+        Route.read("/v1/reachable-events", WORKSPACE, SECRET)
+            .routedTo(new CellRouting.Merged(EventListEndpoints::mergeReachable))
+            .allowing(READER, DOOR, BOX_OFFICE)
+            .query("search", "after")
+            .integerQuery("limit")
+            .booleanQuery("past")
+            .returning(200, ReachableEvents.class)
+            .handle(exchange -> reachable(listByDate(exchange, isPast(exchange)), List.of())));
   }
 
-  private ApiResponse listByKey(Exchange exchange) {
+  private Events listByKey(Exchange exchange) {
     int limit = parseLimit(exchange);
     String after = Objects.requireNonNullElse(exchange.query(Route.AFTER), "");
     List<String> keys = index.keysAfter(exchange.credential().workspace(), after, limit + 1);
-    return pageResponse(
+    return toPage(
         exchange, keys.stream().limit(limit), keys.size() > limit ? keys.get(limit - 1) : null);
   }
 
-  private ApiResponse listByDate(Exchange exchange, boolean past) {
+  private Events listByDate(Exchange exchange, boolean past) {
     int limit = parseLimit(exchange);
     String text = Objects.requireNonNullElse(exchange.query("search"), "");
     if (text.length() > MAX_TEXT) {
@@ -97,7 +109,7 @@ final class EventListEndpoints {
             parseCursor(exchange.query(Route.AFTER)));
     List<Position> found = index.find(search, time.instant(), limit + 1);
     Position last = found.size() > limit ? found.get(limit - 1) : null;
-    return pageResponse(
+    return toPage(
         exchange,
         found.stream().limit(limit).map(Position::key),
         last == null ? null : cursorOf(last.startsAtMillis(), last.key()));
@@ -119,10 +131,10 @@ final class EventListEndpoints {
     return new Position(Long.parseLong(parts.group(1)), parts.group(2));
   }
 
-  private ApiResponse pageResponse(Exchange exchange, Stream<String> keys, @Nullable String next) {
+  private Events toPage(Exchange exchange, Stream<String> keys, @Nullable String next) {
     List<Event> items =
         keys.flatMap(key -> events.describe(exchange.credential(), key).stream()).toList();
-    return ApiResponse.json(200, new Events(items, next));
+    return new Events(items, next);
   }
 
   private static String cursorOf(long startsAtMillis, String key) {
@@ -138,17 +150,42 @@ final class EventListEndpoints {
 
   private static CellRouting merging(Function<Event, String> cursor, Comparator<String> order) {
     return new CellRouting.Merged(
-        (exchange, responses) -> {
-          List<Events> pages = responses.parse(Events.class);
-          MergedPage<String, Event> page =
-              MergedPage.of(
-                  pages.stream()
-                      .flatMap(each -> each.items().stream())
-                      .collect(Collectors.toMap(cursor, event -> event)),
-                  pages.stream().flatMap(each -> Stream.ofNullable(each.next())).toList(),
-                  order,
-                  parseLimit(exchange));
-          return ApiResponse.json(200, new Events(page.items(), page.next()));
-        });
+        (exchange, responses) -> ApiResponse.json(200, merge(exchange, responses, cursor, order)));
+  }
+
+  private static ApiResponse mergeReachable(Exchange exchange, CellResponses responses) {
+    return reachable(
+        merge(
+            exchange,
+            responses.ignoring(ProblemCode.CELL_UNAVAILABLE),
+            EventListEndpoints::cursorOf,
+            isPast(exchange) ? BY_DATE.reversed() : BY_DATE),
+        responses.unreachableCells());
+  }
+
+  private static ApiResponse reachable(Events page, List<String> unreachableCells) {
+    return ApiResponse.json(200, new ReachableEvents(page.items(), page.next(), unreachableCells));
+  }
+
+  private static boolean isPast(Exchange exchange) {
+    return SeatListQuery.parseFlag(exchange, "past", false);
+  }
+
+  private static Events merge(
+      Exchange exchange,
+      CellResponses responses,
+      Function<Event, String> cursor,
+      Comparator<String> order) {
+    List<Events> pages = responses.parse(Events.class);
+    // An incomplete list is not checked for moves, so it can have an event twice.
+    MergedPage<String, Event> page =
+        MergedPage.of(
+            pages.stream()
+                .flatMap(each -> each.items().stream())
+                .collect(Collectors.toMap(cursor, event -> event, (first, _) -> first)),
+            pages.stream().flatMap(each -> Stream.ofNullable(each.next())).toList(),
+            order,
+            parseLimit(exchange));
+    return new Events(page.items(), page.next());
   }
 }

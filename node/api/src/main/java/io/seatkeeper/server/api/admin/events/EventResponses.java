@@ -143,6 +143,15 @@ public final class EventResponses {
 
   @Json
   @ResponseSchema
+  public record ReachableEvents(
+      @ApiDoc("The events, sorted by date.") List<Event> items,
+      @ApiDoc("Pass it as after to get the next page; absent on the last page.")
+          @Nullable String next,
+      @ApiDoc("The cells whose events are missing from this page.")
+          List<String> unreachableCells) {}
+
+  @Json
+  @ResponseSchema
   public record AuditItem(
       @ApiDoc("The event's version after the change.") long version,
       @ApiDoc("The index of the log entry.") long index,
