@@ -6,6 +6,7 @@ import static io.seatkeeper.systemtests.TwoCells.createIn;
 import static io.seatkeeper.systemtests.TwoCells.open;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.state.ClusterDocuments;
 import io.seatkeeper.server.http.TestServer;
@@ -66,6 +67,49 @@ class CellBalancingTest {
           .as("event numbers are not reused")
           .extracting(Cell::number)
           .containsExactly(0, 1, 3);
+    }
+  }
+
+  @Test
+  void shouldLeavePinnedQueuedAndImminentGroupsInPlace(@TempDir Path folder) throws IOException {
+    try (TwoCells cells = new TwoCells(folder, 1, null)) {
+      TestServer eu = cells.eu;
+      open(eu, "pinned", "america");
+      eu.moveToCell("pinned", "default");
+      succeeded(eu.put(open(eu, "queued", "europe").path("/waiting-room"), "{\"on\":true}"));
+      succeeded(
+          eu.post(
+              "/v1/events",
+              "{\"key\":\"soon\",\"chart\":\"house\",\"region\":\"europe\",\"draft\":true}"));
+      succeeded(
+          eu.put(
+              "/v1/events/soon/sale/schedule",
+              "{\"onSaleAt\":\"%s\"}".formatted(eu.time().instant().plusSeconds(3500))));
+
+      try (TestServer second = eu.joinedBy(cells.join("eu2", "europe", "second"))) {
+        Until.holds(
+            "balancing has ended",
+            () -> !new ClusterDocuments(eu.shard()).read("log/shared-with.").isEmpty());
+
+        assertThat(List.of("early", "pinned", "queued", "soon"))
+            .filteredOn(key -> second.router().shardWithEvent(key) != null)
+            .containsExactly("early");
+      }
+    }
+  }
+
+  @Test
+  void shouldNotRetireACellWithUndeliveredWebhooks(@TempDir Path folder) throws IOException {
+    try (TwoCells cells = new TwoCells(folder, 1, null)) {
+      TestServer eu = cells.eu;
+      succeeded(
+          eu.put(
+              "/v1/webhooks/shop", "{\"url\":\"http://127.0.0.1:%d/\"}".formatted(FreePort.any())));
+      open(eu, "west", "america").buy("Stalls-A-1");
+      eu.moveToCell("west", "default");
+
+      assertThat(eu.<String>admin(setup -> setup.retireCell("us", true)))
+          .contains("The webhook shop has undelivered changes");
     }
   }
 }

@@ -83,6 +83,16 @@ class RestoredCellTest {
   }
 
   @Test
+  void shouldNotAttachAPrimaryCellFromBeforeGoingLive() throws Exception {
+    Path backup = cells.backUp(cells.eu, "backup");
+    succeeded(cells.eu.post("/v1/real-workspace", "{\"endTrial\":true}"));
+    cells.eu.close();
+    cells.eu = cells.restore(backup, "eu2", "europe", "");
+
+    assertThatThrownBy(() -> TwoCells.attach(cells.eu)).hasMessageContaining("has gone live");
+  }
+
+  @Test
   void shouldServeWorkspaceRoutesAgainAfterALostCellIsGivenUp() {
     open(cells.eu, "west", "america");
     cells.us.close();

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMove.Phase;
@@ -16,6 +17,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testbed.faults.SlowLink;
 import io.seatkeeper.testsupport.Until;
@@ -35,6 +37,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,16 +61,25 @@ final class TwoCells implements AutoCloseable {
 
   /** The event {@code early} is on sale before the second cell is added. */
   TwoCells(Path folder, int shards, @Nullable TlsFiles tls) throws IOException {
+    this(folder, shards, tls, PaymentSettings::builtIn);
+  }
+
+  TwoCells(
+      Path folder,
+      int shards,
+      @Nullable TlsFiles tls,
+      Function<TimeSource, PaymentSettings> payments)
+      throws IOException {
     this.folder = folder;
     this.tls = tls;
     ServerConfig first = config("eu1", "europe", "");
     try (ClusterSetup setup = new ClusterSetup(first.node())) {
       setup.init(shards);
     }
-    eu = TestServer.start(first);
+    eu = TestServer.start(first, payments.apply(time));
     TestShop.open(eu, "early");
     earlyCursor = (String) eu.get("/v1/changes?after=now").json("cursor");
-    us = eu.joinedBy(join("us1", "america", "us"));
+    us = eu.joinedBy(join("us1", "america", "us"), payments.apply(time));
     awaitConnected();
   }
 

@@ -24,6 +24,9 @@ class CellModelTest {
       new Operation("move to other cell", 0, Resharding::moveToOtherCell);
   private static final int MOVES = 5;
 
+  /** Each restore replays the earlier seeds too. Odd, so that the number of shards alternates. */
+  private static final int SEEDS_PER_CLUSTER = 9;
+
   @Test
   void shouldGiveTheSameAnswersAsOneCell(@TempDir Path directory) throws IOException {
     long seed = TestSeed.orRandom();
@@ -39,12 +42,16 @@ class CellModelTest {
           Run run = new Run(node, Duration.ofSeconds(60));
           try {
             assertThat(withMoves(seed, links).play(run)).isEmpty();
+            System.out.println("Passed seed " + seed);
           } catch (AssertionError | RuntimeException e) {
             faults.put(seed, e.toString());
             System.out.println("Seed " + seed + ": " + e + "\n" + String.join("\n", run.log));
             e.printStackTrace(System.out);
           }
-        } while (!faults.containsKey(seed++) && seed < end && !node.isUsedUp());
+        } while (!faults.containsKey(seed++)
+            && seed < end
+            && seed % SEEDS_PER_CLUSTER != 0
+            && !node.isUsedUp());
       }
     }
     assertThat(faults).as("faults by seed").isEmpty();
