@@ -168,13 +168,13 @@ final class ChangeFeed implements MoveParticipant {
         || came.fact() != EventFact.MOVED_HERE) {
       return false;
     }
+    auditSource.skipTo(next);
     CellMove move = documents.moves().find(EventDirectory.groupOf(came.detail()));
     for (CellMove.Arrival arrival :
         move == null ? List.<CellMove.Arrival>of() : move.origin().arrivals()) {
       if (arrival.shard().equals(auditSource.shardName())
           && arrival.index() < next.index()
           && isUnread.test(ChangeFeedCursor.parse(arrival.cursor()))) {
-        auditSource.skipTo(next);
         return true;
       }
     }
