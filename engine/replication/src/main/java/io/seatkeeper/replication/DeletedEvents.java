@@ -1,6 +1,10 @@
 package io.seatkeeper.replication;
 
+import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.ShardView;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,5 +36,15 @@ public interface DeletedEvents {
   int partCount(Name event);
 
   /** Reads one part, as an immutable shard that contains nothing else. */
-  ShardView readPart(Name event, int part);
+  default ShardView readPart(Name event, int part) {
+    Iterator<byte[]> frames = readFrames(event, part).iterator();
+    try {
+      return SnapshotCodec.restore(() -> frames.hasNext() ? frames.next() : null).view();
+    } catch (IOException e) {
+      throw new UncheckedIOException("the deleted event " + event.key() + " cannot be decoded", e);
+    }
+  }
+
+  /** Reads one part in the snapshot format. */
+  List<byte[]> readFrames(Name event, int part);
 }

@@ -46,6 +46,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Moves of events between two cells. */
 @Timeout(120)
@@ -108,6 +109,70 @@ class CellMoveTest {
       assertThat(eu.get(shop.path("")).json("cell")).isEqualTo(cell);
       assertThat(answers.get()).isEqualTo(before);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldMoveThePurgedEventsOfAGroup(boolean hasOtherDate) {
+    String group = "purged-" + hasOtherDate;
+    TestShop shop = open(eu, group + ".first", "europe");
+    if (hasOtherDate) {
+      open(eu, group + ".second", "europe").buy("Stalls-A-1");
+    }
+    succeeded(eu.put(shop.path("/checkout"), "{\"shortReceiptNumbers\":true}"));
+    succeeded(eu.put(shop.path("/taxes"), "{\"included\":true,\"tickets\":{\"percent\":\"7\"}}"));
+    Opened kept = shop.buy("Stalls-A-1");
+    Opened refunded = shop.buy("Stalls-A-2");
+    succeeded(shop.step(refunded, "cancellation", "{}"));
+    succeeded(shop.step(refunded, "refunds", "{\"refund\":\"r1\"}"));
+    shop.delete();
+    succeeded(eu.delete("/v1/deleted-events/" + shop.event()));
+    Supplier<List<Object>> answers =
+        () ->
+            List.of(
+                Stream.of(
+                        "/orders/" + kept.order() + "?key=" + kept.key(),
+                        "/orders/" + refunded.order() + "/receipt?key=" + refunded.key(),
+                        "/orders.csv")
+                    .map(path -> succeeded(eu.get(shop.path(path))).body())
+                    .toList(),
+                succeeded(eu.get("/v1/receipts.csv")).body().lines().sorted().toList(),
+                succeeded(eu.get("/v1/settlement?from=2020-01-01&until=2099-01-01")).body(),
+                eu.get("/v1/changes?types=order.paid&limit=1000").list("items").stream()
+                    .map(String::valueOf)
+                    .sorted()
+                    .toList());
+    List<Object> before = answers.get();
+    assertThat(before.get(1).toString()).contains(kept.order(), refunded.order(), "/0002-1");
+
+    for (String cell : List.of("us", "default", "us")) {
+      eu.moveToCell(group, cell);
+
+      assertThat(answers.get()).as("in %s", cell).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void shouldReadTheWholeFeedOfAnEventThatReturnsAndThenChangesItsShard() {
+    TestShop shop = open(eu, "detour", "europe");
+    String other = eu.shardOf("detour").equals("s1") ? "s2" : "s1";
+    eu.moveToCell("detour", "us");
+    Opened order = shop.buy("Stalls-A-1");
+    // The event returns to the emptier shard.
+    open(eu, "ballast.0", "europe");
+    if (!eu.shardOf("ballast.0").equals(other)) {
+      eu.move("ballast", other);
+    }
+    for (int date = eu.get("/v1/events").list("items").size(); date > 0; date--) {
+      succeeded(TwoCells.createIn(eu, "ballast." + date, "europe"));
+    }
+    eu.moveToCell("detour", "default");
+    eu.move("detour", other);
+
+    Response feed = eu.get("/v1/changes?event=detour&types=order.paid");
+
+    assertThat(feed.body()).containsOnlyOnce(order.order());
+    assertThat(feed.json("more")).isEqualTo(false);
   }
 
   @Test

@@ -83,6 +83,7 @@ class ModuleArrowsTest {
           "inventory.export",
           "inventory.quarantine",
           "inventory.index",
+          "inventory.purged",
           "inventory.context",
           "inventory.documents",
           "inventory.wiring",

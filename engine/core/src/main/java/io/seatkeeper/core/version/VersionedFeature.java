@@ -150,7 +150,10 @@ public enum VersionedFeature {
   /** Placement groups move between cells, and every node honours their fences. */
   CELL_MOVES(26),
   /** The limits on personal data are set by log entries. */
-  PERSONAL_DATA_LIMITS(26);
+  PERSONAL_DATA_LIMITS(26),
+
+  /** Purged events move with their group. Older nodes would omit their receipts. */
+  PURGED_EVENT_MOVES(27);
 
   private final int since;
 

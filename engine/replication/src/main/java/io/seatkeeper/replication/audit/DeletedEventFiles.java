@@ -2,7 +2,6 @@ package io.seatkeeper.replication.audit;
 
 import io.seatkeeper.core.snapshot.SnapshotCodec;
 import io.seatkeeper.core.state.DeletedEvent;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.DeletedEvents.Name;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -149,9 +149,13 @@ final class DeletedEventFiles {
     }
 
     @Override
-    public ShardView readPart(Name event, int part) {
+    public List<byte[]> readFrames(Name event, int part) {
       try (SnapshotFile.Reader reader = new SnapshotFile.Reader(file(event, part))) {
-        return SnapshotCodec.restore(reader::nextFrame).view();
+        List<byte[]> frames = new ArrayList<>();
+        for (byte[] frame = reader.nextFrame(); frame != null; frame = reader.nextFrame()) {
+          frames.add(frame);
+        }
+        return frames;
       } catch (IOException e) {
         throw new UncheckedIOException("the deleted event " + event.key() + " cannot be read", e);
       }

@@ -32,7 +32,7 @@ public final class CellOperations {
      */
     String move(String group, String cell) throws InterruptedException;
 
-    /** What keeps this cell from being removed, in sentences for the operator. */
+    /** The reasons why this cell cannot be removed yet, in sentences for the operator. */
     List<String> retirementBlockers();
   }
 

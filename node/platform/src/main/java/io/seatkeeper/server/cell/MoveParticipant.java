@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.StoredDocument;
 import java.util.List;
 
-/** What a feature must do when a group leaves the cell, beyond what its kinds of data declare. */
+/** A feature's hooks for a group that leaves the cell, beyond its declared kinds of data. */
 public interface MoveParticipant {
   /** Runs while the group still sells. May throw {@link MovingGroup#rejection}. */
   default void prepareMove(MovingGroup group) throws InterruptedException {}
@@ -21,7 +21,7 @@ public interface MoveParticipant {
     return List.of();
   }
 
-  /** What would be lost if this cell were removed now, although its groups have left. */
+  /** Describes the work that removing this cell would lose, although its groups have left. */
   default List<String> unfinishedWork() {
     return List.of();
   }

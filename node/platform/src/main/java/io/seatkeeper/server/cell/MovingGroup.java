@@ -9,15 +9,19 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * A placement group that is leaving this cell.
  *
  * @param events including deleted ones that can be restored
+ * @param purged the purged events whose orders are retained
  */
-public record MovingGroup(Shard shard, String name, List<DeletedEvents.Name> events) {
-  public static MovingGroup readFrom(Shard shard, String name) {
+public record MovingGroup(
+    Shard shard, String name, List<DeletedEvents.Name> events, List<DeletedEvents.Name> purged) {
+  public static MovingGroup readFrom(
+      Shard shard, String name, Function<String, List<DeletedEvents.Name>> purgedIn) {
     return new MovingGroup(
         shard,
         name,
@@ -27,7 +31,9 @@ public record MovingGroup(Shard shard, String name, List<DeletedEvents.Name> eve
                     .map(
                         event ->
                             new DeletedEvents.Name(event.workspace(), event.key(), event.event()))
-                    .toList()));
+                    .toList()),
+        // Read second, so that an event that is being purged is in at least one list.
+        purgedIn.apply(name));
   }
 
   public static Stream<EventView> eventsIn(ShardView view, String name) {
@@ -37,11 +43,11 @@ public record MovingGroup(Shard shard, String name, List<DeletedEvents.Name> eve
   }
 
   public List<Integer> numbers() {
-    return events.stream().map(DeletedEvents.Name::number).toList();
+    return allEvents().stream().map(DeletedEvents.Name::number).toList();
   }
 
   public List<String> workspaces() {
-    return events.stream().map(DeletedEvents.Name::workspace).distinct().toList();
+    return allEvents().stream().map(DeletedEvents.Name::workspace).distinct().toList();
   }
 
   /** The error that keeps the group in its cell. */
@@ -55,5 +61,9 @@ public record MovingGroup(Shard shard, String name, List<DeletedEvents.Name> eve
             Stream.ofNullable(view.document(workspace, name)),
             view.documents(workspace, name + ".").stream())
         .toList();
+  }
+
+  public List<DeletedEvents.Name> allEvents() {
+    return Stream.concat(events.stream(), purged.stream()).distinct().toList();
   }
 }

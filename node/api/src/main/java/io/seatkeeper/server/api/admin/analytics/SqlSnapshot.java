@@ -177,9 +177,7 @@ final class SqlSnapshot {
     return past == null
         ? null
         : past.read(
-            (event, orders) ->
-                new EventWithOrders(
-                    Event.of(event, Status.PURGED), orders.get().map(archive::latestOrderState)));
+            (event, orders) -> new EventWithOrders(Event.of(event, Status.PURGED), orders.get()));
   }
 
   private List<SnapshotRow> eventRows(String workspace, Event event) {

@@ -29,12 +29,14 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,7 +112,7 @@ public final class DeletionEndpoints {
           EventMetadata event = events.find(exchange);
           documents.requireDeletable(event);
           Reply reply = strict ? deleteUnlessSelling(event, over) : deleter.delete(event, over);
-          documents.releaseKey(event);
+          cleanUpUnlessMoving(() -> documents.releaseKey(event));
           return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
         });
   }
@@ -232,7 +234,7 @@ public final class DeletionEndpoints {
           }
           documents.beforePurge(event);
           Reply reply = submit(event, new ForgetEvent(event.number()));
-          documents.afterPurge(event);
+          cleanUpUnlessMoving(() -> documents.afterPurge(event));
           return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
         });
   }
@@ -242,5 +244,23 @@ public final class DeletionEndpoints {
     List<EventMetadata> deleted =
         events.findDeleted(WorkspaceScope.of(exchange), exchange.param("event"));
     return deleted.isEmpty() ? null : deleted.getFirst();
+  }
+
+  @FunctionalInterface
+  private interface CleanUp {
+    void run() throws InterruptedException;
+  }
+
+  /**
+   * A retry would no longer find the event. Leftovers are handled as after a crash at this point.
+   */
+  private static void cleanUpUnlessMoving(CleanUp cleanUp) throws InterruptedException {
+    try {
+      cleanUp.run();
+    } catch (ProblemException e) {
+      if (!CellMoves.isCausedByMove(e.problem())) {
+        throw e;
+      }
+    }
   }
 }

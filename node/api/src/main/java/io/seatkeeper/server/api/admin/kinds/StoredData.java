@@ -13,6 +13,7 @@ import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
 import io.seatkeeper.server.api.inventory.context.ImportedHistory;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.purged.ImportedPurgedEvents;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.quarantine.RestoreRecord;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies;
@@ -126,6 +127,8 @@ public final class StoredData {
               LaterSales.MOVED,
               MovedReceipts.SELLERS,
               ImportedHistory.KIND,
+              ImportedPurgedEvents.HEADERS,
+              ImportedPurgedEvents.PARTS,
               DepartedEvent.KIND,
               DepartedChanges.KIND,
               CellMove.KIND,

@@ -4,6 +4,9 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.AuditReader.About;
+import io.seatkeeper.replication.AuditReader.AuditQuery;
+import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -14,18 +17,23 @@ import io.seatkeeper.server.api.admin.moves.MoveMessages.Item;
 import io.seatkeeper.server.api.admin.moves.MoveMessages.MoveId;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.ImportedHistory;
+import io.seatkeeper.server.api.inventory.purged.ImportedPurgedEvents;
+import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellCall.Empty;
 import io.seatkeeper.server.cell.MoveParticipant;
 import io.seatkeeper.server.cell.MovingGroup;
+import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +48,10 @@ final class GroupCopy {
 
   private static final int BATCH_ITEMS = 1000;
 
+  /** Too large to compare in each round. */
+  private static final Set<DocumentKind<?>> SENT_SEPARATELY =
+      Set.of(ImportedHistory.KIND, ImportedPurgedEvents.HEADERS, ImportedPurgedEvents.PARTS);
+
   private final MoveId id;
   private final ShardRouter shards;
   private final GroupDocuments stored;
@@ -47,6 +59,7 @@ final class GroupCopy {
   private final List<MoveParticipant> participants;
   private final CellCall.Handler<Batch, Empty> destination;
   private final Map<Integer, Long> sentVersions = new HashMap<>();
+  private final Set<Integer> sentPurged = new HashSet<>();
   private final List<Item> documents = new ArrayList<>();
   private final List<Item> records = new ArrayList<>();
   private Map<DocumentKey, StoredDocument> sentDocuments = Map.of();
@@ -76,6 +89,7 @@ final class GroupCopy {
   int sendChanges(MovingGroup group, @Nullable String feedCursor) throws InterruptedException {
     int before = batches;
     sendHistory(group);
+    sendPurged(group);
     sendDocuments(group);
     for (PersonalDataChange change : personalData.nextChanges()) {
       records.add(
@@ -104,15 +118,17 @@ final class GroupCopy {
   }
 
   private void sendHistory(MovingGroup group) throws InterruptedException {
-    for (DeletedEvents.Name event : group.events()) {
+    for (DeletedEvents.Name event : group.allEvents()) {
       long version =
-          group
-              .shard()
-              .read(
-                  view ->
-                      Optional.ofNullable(view.event(event.number()))
-                          .map(EventView::version)
-                          .orElse(0L));
+          group.purged().contains(event)
+              ? lastAuditedVersion(event)
+              : group
+                  .shard()
+                  .read(
+                      view ->
+                          Optional.ofNullable(view.event(event.number()))
+                              .map(EventView::version)
+                              .orElse(0L));
       long sent = Objects.requireNonNullElse(sentVersions.put(event.number(), version), 0L);
       for (int chunk = ImportedHistory.chunkOf(sent + 1);
           sent < version && chunk <= ImportedHistory.chunkOf(version);
@@ -122,12 +138,35 @@ final class GroupCopy {
     }
   }
 
+  private long lastAuditedVersion(DeletedEvents.Name event) {
+    return new EventAuditLog(shards)
+            .read(
+                new AuditQuery(
+                    event.number(), Direction.NEWEST_FIRST, 0, 0, new About.Everything(), 1))
+            .records()
+            .stream()
+            .mapToLong(record -> record.change().eventVersion())
+            .findFirst()
+            .orElse(0);
+  }
+
+  private void sendPurged(MovingGroup group) throws InterruptedException {
+    for (DeletedEvents.Name event : group.purged()) {
+      if (sentPurged.add(event.number())) {
+        DeletedEvents store = new PurgedEvents(shards).find(event.number()).orElseThrow().store();
+        for (StoredDocument document : ImportedPurgedEvents.export(store, event)) {
+          send(group, document);
+        }
+      }
+    }
+  }
+
   private void sendDocuments(MovingGroup group) throws InterruptedException {
     Map<DocumentKey, StoredDocument> current = new TreeMap<>();
     Consumer<StoredDocument> add = document -> current.put(DocumentKey.of(document), document);
     for (Shard shard : shards.shards()) {
       stored
-          .list(shard, group.name(), group.numbers(), kind -> !kind.equals(ImportedHistory.KIND))
+          .list(shard, group.name(), group.numbers(), kind -> !SENT_SEPARATELY.contains(kind))
           .forEach(add);
     }
     for (String workspace : group.workspaces()) {

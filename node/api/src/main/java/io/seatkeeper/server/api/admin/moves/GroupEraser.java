@@ -36,7 +36,7 @@ record GroupEraser(
     log.catchUp();
     CellMove next = departed.in(Phase.ERASING);
     for (Shard shard : log.shards().eventShards()) {
-      MovingGroup leaving = MovingGroup.readFrom(shard, group);
+      MovingGroup leaving = log.readGroup(shard, group);
       if (!leaving.events().isEmpty()
           || shard.read(view -> view.group(group).state()) == GroupState.FROZEN) {
         // A restored cell may have a copy that is not frozen.
@@ -58,8 +58,8 @@ record GroupEraser(
                   document.bytes()));
         }
         log.send(shard, new Command.ForgetGroup(group, departed.epoch()));
-        next = next.withEvents(leaving.numbers());
       }
+      next = next.withEvents(leaving.numbers());
     }
     return log.advance(departed, next);
   }

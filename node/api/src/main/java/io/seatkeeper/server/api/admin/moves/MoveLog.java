@@ -12,6 +12,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.cell.MovingGroup;
@@ -144,5 +145,9 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
         || 100 * usage.documents() > MAX_FILL_PERCENT * Limits.DOCUMENTS) {
       throw Problem.of(Rejection.TOO_MUCH_STATE, "documents").toException();
     }
+  }
+
+  MovingGroup readGroup(Shard shard, String group) {
+    return MovingGroup.readFrom(shard, group, new PurgedEvents(shards)::inGroup);
   }
 }

@@ -4,16 +4,13 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardPlacementView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.replication.DeletedEvents;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.moves.MoveMessages.Chunk;
 import io.seatkeeper.server.api.admin.moves.MoveMessages.MoveId;
 import io.seatkeeper.server.api.admin.moves.MoveMessages.Offer;
-import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMove.Phase;
@@ -133,17 +130,11 @@ record MoveSource(
 
   private MovingGroup readGroup(Shard shard, String group) {
     log.catchUp();
-    for (WorkspaceView workspace : log.catalogue().read(ShardView::workspaces)) {
-      for (Shard each : log.shards().eventShards()) {
-        for (DeletedEvents.Name purged : each.deletedEvents().inWorkspace(workspace.workspace())) {
-          if (EventDirectory.groupOf(purged.key()).equals(group)) {
-            throw MovingGroup.rejection(
-                "It has the orders of the purged event " + purged.key() + ", which cannot move.");
-          }
-        }
-      }
+    MovingGroup moving = log.readGroup(shard, group);
+    if (!moving.purged().isEmpty()) {
+      log.requireVersion(VersionedFeature.PURGED_EVENT_MOVES.sinceVersion());
     }
-    return MovingGroup.readFrom(shard, group);
+    return moving;
   }
 
   private void commit(CellMove frozen, Cell to) throws InterruptedException {

@@ -56,7 +56,7 @@ final class SeatsioHoldTokens {
   @Json
   record SignedToken(String workspace, String text) {}
 
-  /** What a shard knows of a token. */
+  /** A token's state in one shard. */
   @Json
   record Lifetime(long remainingMillis, boolean holding, boolean ended) {}
 

@@ -10,6 +10,8 @@ import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.DeletedEvents.Name;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.purged.LatestOrders;
+import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
@@ -21,7 +23,6 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -31,11 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventArchive {
   private final ShardRouter shards;
+  private final PurgedEvents purgedEvents;
   private final EventDirectory events;
 
   public EventArchive(ShardRouter shards, EventDirectory events) {
     this.shards = shards;
     this.events = events;
+    this.purgedEvents = new PurgedEvents(shards);
   }
 
   /** Extracts a value from an event. The orders may be read after it returns; the event may not. */
@@ -76,7 +79,8 @@ public final class EventArchive {
   }
 
   /** A purged event in its final state. */
-  private record PurgedEvent(DeletedEvents files, Name name) implements PastEvent {
+  private record PurgedEvent(ShardRouter shards, DeletedEvents files, Name name)
+      implements PastEvent {
     @Override
     public <T> T read(Reader<T> reader) {
       EventView event = files.readPart(name, 0).event(name.number());
@@ -88,9 +92,9 @@ public final class EventArchive {
 
     @Override
     public Stream<OrderView> orders() {
-      return IntStream.range(0, files.partCount(name))
-          .mapToObj(part -> files.readPart(name, part))
-          .flatMap(view -> view.orders(name.number()).stream());
+      return new PurgedEvents.Stored(files, name)
+          .orders()
+          .map(new LatestOrders(shards, name.number())::update);
     }
 
     @Override
@@ -98,7 +102,7 @@ public final class EventArchive {
       for (int part = 0; part < files.partCount(name); part++) {
         OrderView order = files.readPart(name, part).order(name.number(), reference);
         if (order != null) {
-          return order;
+          return new LatestOrders(shards, name.number()).update(order);
         }
       }
       return null;
@@ -153,13 +157,12 @@ public final class EventArchive {
       Function<DeletedEvents, List<Name>> purged,
       Comparator<PastEvent> order) {
     Map<Integer, PastEvent> found = new HashMap<>();
-    for (Shard shard : shards.eventShards()) {
-      DeletedEvents kept = shard.deletedEvents();
-      for (Name name : purged.apply(kept)) {
-        if (wanted.test(name)) {
-          found.putIfAbsent(name.number(), new PurgedEvent(kept, name));
-        }
+    for (PurgedEvents.Stored event : purgedEvents.list(purged)) {
+      if (wanted.test(event.name())) {
+        found.put(event.name().number(), toPastEvent(event));
       }
+    }
+    for (Shard shard : shards.eventShards()) {
       for (Name name : shard.read(EventArchive::softDeletedNames)) {
         if (wanted.test(name)) {
           found.put(name.number(), new SoftDeletedEvent(shard, name));
@@ -239,30 +242,10 @@ public final class EventArchive {
 
   /** The purged event that had a number; null when nothing was kept of it. */
   public @Nullable PastEvent purgedEvent(int event) {
-    for (Shard shard : shards.eventShards()) {
-      Name name = shard.deletedEvents().findByNumber(event);
-      if (name != null) {
-        return purgedEvent(shard, name);
-      }
-    }
-    return null;
+    return purgedEvents.find(event).map(this::toPastEvent).orElse(null);
   }
 
-  /** A purged event whose files a shard has. */
-  public static PastEvent purgedEvent(Shard shard, Name name) {
-    return new PurgedEvent(shard.deletedEvents(), name);
-  }
-
-  /** Returns the current state of a deleted event's order, which may live on in another event. */
-  public OrderView latestOrderState(OrderView order) {
-    for (int event : order.events()) {
-      for (Shard shard : shardsToSearch(event).toList()) {
-        OrderView now = shard.read(view -> view.order(event, order.reference()));
-        if (now != null) {
-          return now;
-        }
-      }
-    }
-    return order;
+  private PastEvent toPastEvent(PurgedEvents.Stored event) {
+    return new PurgedEvent(shards, event.store(), event.name());
   }
 }

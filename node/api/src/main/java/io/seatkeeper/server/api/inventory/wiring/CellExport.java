@@ -50,7 +50,7 @@ public final class CellExport<T> {
     RowBatches<T> open(String workspace, String filter) throws InterruptedException;
   }
 
-  /** How rows are ordered, and encoded between cells. */
+  /** The order of rows, and their encoding between cells. */
   public record RowFormat<T>(
       Comparator<T> order, BiConsumer<PeerWriter, T> writer, Function<PeerReader, T> reader) {
     public static <T extends Record> RowFormat<T> json(Class<T> type, Comparator<T> order) {

@@ -6,11 +6,10 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
-import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.cell.ChunkedDocument;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -19,9 +18,6 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
-import io.seatkeeper.server.network.Gzip;
-import java.io.ByteArrayOutputStream;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,8 +54,6 @@ public record DepartedEvent(
           Archiving.IMMEDIATELY,
           QuotaClass.NORMAL);
 
-  private static final int PART_BYTES = 500_000;
-
   /** The facts that changes report about an order. */
   @io.avaje.jsonb.Json
   public record Order(@Nullable String shopReference, List<Integer> events) {
@@ -89,34 +83,18 @@ public record DepartedEvent(
 
   /** A later departure overwrites them. Decompression ignores any parts that are left over. */
   List<StoredDocument> toDocuments(int event) {
-    byte[] content = Gzip.compress(Json.type(DepartedEvent.class).toJsonBytes(this));
-    return IntStream.range(0, Math.ceilDiv(content.length, PART_BYTES))
-        .mapToObj(
-            part ->
-                MoveParticipant.newDocument(
-                    workspace,
-                    prefixOf(event) + "%04d".formatted(part),
-                    Arrays.copyOfRange(
-                        content,
-                        part * PART_BYTES,
-                        Math.min(content.length, (part + 1) * PART_BYTES))))
-        .toList();
+    return documentOf(workspace, event).split(Json.type(DepartedEvent.class).toJsonBytes(this));
   }
 
   static @Nullable DepartedEvent readFrom(Shard catalogue, int event) {
-    ByteArrayOutputStream content = new ByteArrayOutputStream();
-    for (WorkspaceView workspace : catalogue.read(ShardView::workspaces)) {
-      for (StoredDocument part :
-          catalogue.read(view -> view.documents(workspace.workspace(), prefixOf(event)))) {
-        content.writeBytes(part.bytes().toArray());
-      }
-    }
-    return content.size() == 0
-        ? null
-        : Json.lenientType(DepartedEvent.class).fromJson(Gzip.decompress(content.toByteArray()));
+    return catalogue.read(ShardView::workspaces).stream()
+        .flatMap(each -> documentOf(each.workspace(), event).read(catalogue).stream())
+        .findFirst()
+        .map(content -> Json.lenientType(DepartedEvent.class).fromJson(content))
+        .orElse(null);
   }
 
-  private static String prefixOf(int event) {
-    return KIND.prefix() + event + ".D";
+  private static ChunkedDocument documentOf(String workspace, int event) {
+    return new ChunkedDocument(workspace, KIND.prefix() + event + ".D");
   }
 }

@@ -274,10 +274,9 @@ public final class OrderService {
         if (shown != null) {
           CurrentApiKey.grantBuyerView();
         }
-        OrderView latest = archive.latestOrderState(order);
         OrderMapper mapper = new OrderMapper(archive, null);
         return new AuthorisedOrder(
-            workspace, null, latest, itsKeys, mapper, latest.payByLogMillis(), secret);
+            workspace, null, order, itsKeys, mapper, order.payByLogMillis(), secret);
       }
     }
     return null;

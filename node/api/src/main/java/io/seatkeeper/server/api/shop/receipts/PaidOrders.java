@@ -13,6 +13,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
@@ -118,7 +119,9 @@ public final class PaidOrders {
       return orderSource(home, event);
     }
     EventArchive.PastEvent past = archive.purgedEvent(event);
-    return past == null ? null : orderSource(past);
+    return past == null || !new PurgedEvents(shards).isAtHome(past.name())
+        ? null
+        : orderSource(past);
   }
 
   private static Source orderSource(Shard shard, int event) {
@@ -126,9 +129,8 @@ public final class PaidOrders {
         event, shard, Set.of(), () -> shard.read(view -> view.orders(event)).stream());
   }
 
-  private Source orderSource(EventArchive.PastEvent past) {
-    return new Source(
-        past.name().number(), null, Set.of(), () -> past.orders().map(archive::latestOrderState));
+  private static Source orderSource(EventArchive.PastEvent past) {
+    return new Source(past.name().number(), null, Set.of(), past::orders);
   }
 
   private void forEachInSource(

@@ -1,15 +1,21 @@
 package io.seatkeeper.server.api.shop.receipts;
 
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -36,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p>An event can have short numbers instead, {@code E12/0123}. Its prefix is counted in the
  * workspace, and stored before a receipt first shows it.
  */
-public final class ReceiptNumbers {
+public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
 
   public static final DocumentKind<Series> SERIES =
       new DocumentKind<>(
@@ -111,6 +117,25 @@ public final class ReceiptNumbers {
         + (restored == 0 ? "" : "/R%06X".formatted(restored))
         + "-"
         + (order.receipt() == 0 ? order.reference() : "%06d".formatted(order.receipt()));
+  }
+
+  /** Assigns a short prefix before the setting is deleted with its event. */
+  @Override
+  public @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException {
+    if (command instanceof DeleteEvent delete) {
+      String key = archive.readUnpurged(shard, delete.event(), EventView::key);
+      OrderView paid =
+          shard.read(view -> view.orders(delete.event())).stream()
+              .filter(order -> order.wasCaptured() && order.event() == delete.event())
+              .findFirst()
+              .orElse(null);
+      if (key != null && paid != null && usesShortNumbers(paid, key)) {
+        // A full store must not prevent the deletion that frees it.
+        var _ =
+            OrderOperations.tryRun(() -> firstReceiptNumber(paid, key), Rejection.TOO_MUCH_STATE);
+      }
+    }
+    return null;
   }
 
   private boolean usesShortNumbers(OrderView order, String event) {

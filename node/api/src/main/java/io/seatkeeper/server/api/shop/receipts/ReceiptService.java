@@ -131,4 +131,8 @@ public final class ReceiptService {
   MoveParticipant moveParticipant() {
     return moved;
   }
+
+  ReceiptNumbers numbers() {
+    return numbers;
+  }
 }

@@ -39,6 +39,7 @@ public final class ReceiptsFeature extends ApiFeature {
             wordingArchive,
             taxes,
             context.cellNumber());
+    context.dispatcher().addListener(receipts.numbers());
     addRoutes(new TaxEndpoints(context.events(), taxes).routes());
     addRoutes(sellers.routes());
     addRoutes(

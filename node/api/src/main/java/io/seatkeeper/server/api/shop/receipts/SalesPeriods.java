@@ -4,12 +4,14 @@ import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.index.OrderProjection;
+import io.seatkeeper.server.api.inventory.purged.ImportedPurgedEvents;
+import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
 import io.seatkeeper.server.readmodel.Mirror;
 import io.seatkeeper.server.readmodel.Sql;
 import java.sql.SQLException;
@@ -50,7 +52,7 @@ final class SalesPeriods implements OrderProjection {
   SalesPeriods(ShardRouter shardRouter, OrderIndex index) {
     this.index = index;
     index.register(this);
-    index.register(new PurgedEvents(shardRouter));
+    index.register(new PurgedEventMirror(shardRouter));
   }
 
   @Override
@@ -122,11 +124,12 @@ final class SalesPeriods implements OrderProjection {
   }
 
   /** Adds the orders of purged events from their files, once per event. */
-  private static final class PurgedEvents implements Mirror {
+  private static final class PurgedEventMirror implements Mirror {
     private final ShardRouter shards;
     private final Map<Shard, Cursor> cursors = new HashMap<>();
+    private @Nullable Cursor importCursor;
 
-    PurgedEvents(ShardRouter shards) {
+    PurgedEventMirror(ShardRouter shards) {
       this.shards = shards;
     }
 
@@ -138,6 +141,7 @@ final class SalesPeriods implements OrderProjection {
     @Override
     public void reset() {
       cursors.clear();
+      importCursor = null;
     }
 
     @Override
@@ -146,17 +150,32 @@ final class SalesPeriods implements OrderProjection {
         Changes<Integer> changes =
             shard.read(view -> view.indexes().changedEvents(cursors.get(shard)));
         for (DeletedEvents.Name name : findPurged(shard, changes.keys())) {
-          indexEvent(sql, shard, name);
+          indexEvent(sql, shard.deletedEvents(), name);
         }
         cursors.put(shard, changes.next());
       }
+      DeletedEvents imported = new ImportedPurgedEvents(shards.catalogue());
+      Changes<DocumentKey> changes =
+          shards.catalogue().read(view -> view.indexes().changedDocuments(importCursor));
+      List<DocumentKey> keys = changes.keys();
+      if (keys == null
+          || keys.stream().anyMatch(key -> ImportedPurgedEvents.HEADERS.matches(key.name()))) {
+        for (DeletedEvents.Name name : listAll(imported)) {
+          indexEvent(sql, imported, name);
+        }
+      }
+      importCursor = changes.next();
+    }
+
+    private List<DeletedEvents.Name> listAll(DeletedEvents store) {
+      return shards.catalogue().read(ShardView::workspaces).stream()
+          .flatMap(each -> store.inWorkspace(each.workspace()).stream())
+          .toList();
     }
 
     private List<DeletedEvents.Name> findPurged(Shard shard, @Nullable List<Integer> changed) {
       if (changed == null) {
-        return shards.catalogue().read(ShardView::workspaces).stream()
-            .flatMap(workspace -> shard.deletedEvents().inWorkspace(workspace.workspace()).stream())
-            .toList();
+        return listAll(shard.deletedEvents());
       }
       return changed.stream()
           .distinct()
@@ -165,13 +184,13 @@ final class SalesPeriods implements OrderProjection {
           .toList();
     }
 
-    private static void indexEvent(Sql sql, Shard shard, DeletedEvents.Name name)
+    private static void indexEvent(Sql sql, DeletedEvents store, DeletedEvents.Name name)
         throws SQLException {
       if (sql.queryLong("SELECT count(*) FROM purged_events WHERE event = ?", name.number()) > 0) {
         return;
       }
       try {
-        Iterator<OrderView> orders = EventArchive.purgedEvent(shard, name).orders().iterator();
+        Iterator<OrderView> orders = new PurgedEvents.Stored(store, name).orders().iterator();
         while (orders.hasNext()) {
           insertWeeks(sql, orders.next());
         }

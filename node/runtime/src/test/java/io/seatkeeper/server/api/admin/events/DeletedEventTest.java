@@ -88,4 +88,40 @@ class DeletedEventTest {
 
     assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
   }
+
+  @Test
+  void shouldKeepTheRefundOfAPassAfterAllItsDatesArePurged() {
+    TestShop friday = TestShop.open(server, "purged.friday");
+    TestShop saturday = TestShop.open(server, "purged.saturday");
+    String token = friday.holdToken("Stalls-A-1");
+    succeeded(saturday.hold(token, "Stalls-A-2"));
+    Opened order = TestShop.opened(token, succeeded(friday.requestOrder(token)));
+    succeeded(friday.pay(order, TestCard.SUCCEEDS));
+    purge(friday);
+    succeeded(saturday.step(order, "cancellation", "{}"));
+    succeeded(saturday.step(order, "refunds", "{\"refund\":\"r1\"}"));
+
+    purge(saturday);
+
+    assertThat(friday.state(order)).isEqualTo("refunded");
+    assertThat(server.get(friday.path("/orders")).body()).contains("\"state\":\"refunded\"");
+    assertThat(server.get("/v1/receipts.csv").body()).containsOnlyOnce("PURGED.FRIDAY-000001-1");
+  }
+
+  @Test
+  void shouldKeepShortNumbersForReceiptsThatNobodyHasSeen() {
+    TestShop shop = TestShop.open(server, "short");
+    succeeded(server.put(shop.path("/checkout"), "{\"shortReceiptNumbers\":true}"));
+    Opened order = shop.buy("Stalls-A-1");
+
+    purge(shop);
+
+    assertThat(server.get(shop.path("/orders/" + order.order() + "/receipt")).body())
+        .contains("E1/0001");
+  }
+
+  private static void purge(TestShop shop) {
+    shop.delete();
+    succeeded(server.delete("/v1/deleted-events/" + shop.event()));
+  }
 }

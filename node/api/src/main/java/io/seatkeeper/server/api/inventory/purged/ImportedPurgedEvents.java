@@ -1,0 +1,132 @@
+package io.seatkeeper.server.api.inventory.purged;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.DeletedEvents;
+import io.seatkeeper.replication.DeletedEvents.Name;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.peer.PeerReader;
+import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.server.api.inventory.index.DocumentMirror;
+import io.seatkeeper.server.cell.CellMoves;
+import io.seatkeeper.server.cell.ChunkedDocument;
+import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The events that were purged in another cell, and arrived here with their group. */
+public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
+  /** One document per event, named after its number. */
+  public static final DocumentKind<Bytes> HEADERS = kind("purged/", Archiving.NEVER);
+
+  public static final DocumentKind<Bytes> PARTS = kind("purgedorders/", Archiving.IMMEDIATELY);
+
+  private record Header(Name name, int parts) {
+    static Header parse(StoredDocument document) {
+      PeerReader content = new PeerReader(document.bytes().toArray());
+      return new Header(
+          new Name(
+              document.workspace(),
+              content.text(),
+              Integer.parseInt(HEADERS.stripPrefix(document.name()))),
+          Math.toIntExact(content.number()));
+    }
+  }
+
+  private static DocumentKind<Bytes> kind(String prefix, Archiving archiving) {
+    return new DocumentKind<>(
+        prefix,
+        Bytes.class,
+        Bytes.EMPTY,
+        new DocumentOwner.EventNumber(),
+        Location.CELL,
+        OnGoLive.SKIP_SALES,
+        OnRestore.ROLL_BACK,
+        archiving,
+        QuotaClass.NORMAL);
+  }
+
+  /** The header comes last, so that an event is listed only once it can be read. */
+  public static List<StoredDocument> export(DeletedEvents source, Name event) {
+    List<StoredDocument> documents = new ArrayList<>();
+    int parts = source.partCount(event);
+    for (int part = 0; part < parts; part++) {
+      documents.addAll(
+          partOf(event, part)
+              .split(
+                  new PeerWriter()
+                      .list(source.readFrames(event, part), PeerWriter::bytes)
+                      .toBytes()));
+    }
+    documents.add(
+        MoveParticipant.newDocument(
+            event.workspace(),
+            HEADERS.prefix() + event.number(),
+            new PeerWriter().text(event.key()).number(parts).toBytes()));
+    return documents;
+  }
+
+  private static ChunkedDocument partOf(Name event, int part) {
+    return new ChunkedDocument(
+        event.workspace(), PARTS.prefix() + event.number() + ".P" + part + ".");
+  }
+
+  @Override
+  public List<Name> findByKey(String key) {
+    return matching(name -> name.key().equals(key));
+  }
+
+  @Override
+  public List<Name> inWorkspace(String workspace) {
+    return matching(name -> name.workspace().equals(workspace));
+  }
+
+  private List<Name> matching(Predicate<Name> wanted) {
+    return DocumentMirror.listResident(catalogue, HEADERS.prefix()).stream()
+        .map(document -> Header.parse(document).name)
+        .filter(wanted)
+        .sorted(Comparator.comparingInt(Name::number).reversed())
+        .toList();
+  }
+
+  @Override
+  public @Nullable Name findByNumber(int number) {
+    return findHeader(number).map(Header::name).orElse(null);
+  }
+
+  private Optional<Header> findHeader(int number) {
+    return catalogue.read(
+        view ->
+            view.workspaces().stream()
+                .flatMap(
+                    each ->
+                        Stream.ofNullable(
+                            view.indexes()
+                                .residentDocument(each.workspace(), HEADERS.prefix() + number)))
+                .findFirst()
+                .map(Header::parse));
+  }
+
+  @Override
+  public int partCount(Name event) {
+    return findHeader(event.number()).orElseThrow(CellMoves::unsettled).parts;
+  }
+
+  @Override
+  public List<byte[]> readFrames(Name event, int part) {
+    return new PeerReader(partOf(event, part).read(catalogue).orElseThrow(CellMoves::unsettled))
+        .list(PeerReader::bytes);
+  }
+}
