@@ -29,9 +29,29 @@ import org.jspecify.annotations.Nullable;
 /** The events that were purged in another cell, and arrived here with their group. */
 public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
   /** One document per event, named after its number. */
-  public static final DocumentKind<Bytes> HEADERS = kind("purged/", Archiving.NEVER);
+  public static final DocumentKind<Bytes> HEADERS =
+      new DocumentKind<>(
+          "purged/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.EventNumber(),
+          Location.CELL,
+          OnGoLive.SKIP_SALES,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
 
-  public static final DocumentKind<Bytes> PARTS = kind("purgedorders/", Archiving.IMMEDIATELY);
+  public static final DocumentKind<Bytes> PARTS =
+      new DocumentKind<>(
+          "purgedorders/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.EventNumber(),
+          Location.CELL,
+          OnGoLive.SKIP_SALES,
+          OnRestore.ROLL_BACK,
+          Archiving.IMMEDIATELY,
+          QuotaClass.NORMAL);
 
   private record Header(Name name, int parts) {
     static Header parse(StoredDocument document) {
@@ -43,19 +63,6 @@ public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
               Integer.parseInt(HEADERS.stripPrefix(document.name()))),
           Math.toIntExact(content.number()));
     }
-  }
-
-  private static DocumentKind<Bytes> kind(String prefix, Archiving archiving) {
-    return new DocumentKind<>(
-        prefix,
-        Bytes.class,
-        Bytes.EMPTY,
-        new DocumentOwner.EventNumber(),
-        Location.CELL,
-        OnGoLive.SKIP_SALES,
-        OnRestore.ROLL_BACK,
-        archiving,
-        QuotaClass.NORMAL);
   }
 
   /** The header comes last, so that an event is listed only once it can be read. */
