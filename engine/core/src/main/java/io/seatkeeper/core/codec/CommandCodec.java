@@ -72,7 +72,8 @@ public final class CommandCodec {
       }
       int field = WireFormat.getTagFieldNumber(tag);
       return field == RequestMessage.HOLD_OBJECTS_FIELD_NUMBER
-          || field == RequestMessage.HOLD_BEST_AVAILABLE_FIELD_NUMBER;
+          || field == RequestMessage.HOLD_BEST_AVAILABLE_FIELD_NUMBER
+          || field == RequestMessage.START_PURCHASE_FIELD_NUMBER;
     } catch (IOException _) {
       return false;
     }

@@ -164,14 +164,14 @@ final class CommandReader {
     };
   }
 
-  private static Command readHold(HoldObjectsMessage message) {
+  static Command.HoldCommand readHold(HoldObjectsMessage message) {
     return new Command.HoldObjects(
         readLease(message.hasLease(), message.getLease()),
         SelectionWire.read(message.getSelectionsList()),
         readAccess(message.hasAccess(), message.getAccess()));
   }
 
-  private static Command readBestAvailable(HoldBestAvailableMessage message) {
+  static Command.HoldCommand readBestAvailable(HoldBestAvailableMessage message) {
     return new Command.HoldBestAvailable(
         readLease(message.hasLease(), message.getLease()),
         message.getEvent(),

@@ -72,17 +72,7 @@ final class CommandWriter {
 
   private static void writeSale(Command.SaleCommand command, RequestMessage.Builder request) {
     switch (command) {
-      case Command.HoldObjects hold -> {
-        HoldObjectsMessage.Builder message = HoldObjectsMessage.newBuilder();
-        message.setLease(writeLease(hold.lease()));
-        for (Selection selection : hold.selections()) {
-          message.addSelections(SelectionWire.write(selection));
-        }
-        if (!hold.access().equals(ChannelAccess.GENERAL)) {
-          message.setAccess(writeAccess(hold.access()));
-        }
-        request.setHoldObjects(message);
-      }
+      case Command.HoldObjects hold -> request.setHoldObjects(writeHold(hold));
       case Command.HoldBestAvailable best -> request.setHoldBestAvailable(writeBestAvailable(best));
       case Command.BookObjects book -> {
         BookObjectsMessage.Builder message = BookObjectsMessage.newBuilder();
@@ -132,7 +122,19 @@ final class CommandWriter {
     }
   }
 
-  private static HoldBestAvailableMessage writeBestAvailable(Command.HoldBestAvailable best) {
+  static HoldObjectsMessage writeHold(Command.HoldObjects hold) {
+    HoldObjectsMessage.Builder message = HoldObjectsMessage.newBuilder();
+    message.setLease(writeLease(hold.lease()));
+    for (Selection selection : hold.selections()) {
+      message.addSelections(SelectionWire.write(selection));
+    }
+    if (!hold.access().equals(ChannelAccess.GENERAL)) {
+      message.setAccess(writeAccess(hold.access()));
+    }
+    return message.build();
+  }
+
+  static HoldBestAvailableMessage writeBestAvailable(Command.HoldBestAvailable best) {
     HoldBestAvailableMessage.Builder message =
         HoldBestAvailableMessage.newBuilder()
             .setLease(writeLease(best.lease()))

@@ -13,6 +13,7 @@ import io.seatkeeper.core.codec.wire.OrderRefundMessage;
 import io.seatkeeper.core.codec.wire.OrderStateWire;
 import io.seatkeeper.core.codec.wire.OrderStepMessage;
 import io.seatkeeper.core.codec.wire.RequestMessage;
+import io.seatkeeper.core.codec.wire.StartPurchaseMessage;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCode;
@@ -34,6 +35,7 @@ final class OrderWire {
   static void write(OrderCommand command, RequestMessage.Builder request) {
     switch (command) {
       case OrderCommand.OpenOrder open -> request.setOpenOrder(convertOpenOrder(open));
+      case OrderCommand.StartPurchase start -> request.setStartPurchase(convertPurchase(start));
       case OrderCommand.ConfirmOrder confirm ->
           request.setConfirmOrder(convertStep(confirm, confirm.payment()));
       case OrderCommand.FailOrder fail -> request.setFailOrder(convertStep(fail, ""));
@@ -111,6 +113,7 @@ final class OrderWire {
   static Command read(RequestMessage request) {
     return switch (request.getCommandCase()) {
       case OPEN_ORDER -> convertOpenOrder(requireKnown(request.getOpenOrder()));
+      case START_PURCHASE -> convertPurchase(requireKnown(request.getStartPurchase()));
       case CONFIRM_ORDER -> {
         OrderStepMessage step = requirePlainStep(request.getConfirmOrder());
         yield new OrderCommand.ConfirmOrder(step.getEvent(), step.getOrder(), step.getReference());
@@ -132,7 +135,29 @@ final class OrderWire {
     };
   }
 
-  private static Command convertOpenOrder(OpenOrderMessage message) {
+  private static StartPurchaseMessage convertPurchase(OrderCommand.StartPurchase start) {
+    StartPurchaseMessage.Builder message = StartPurchaseMessage.newBuilder();
+    switch (start.hold()) {
+      case Command.HoldObjects hold -> message.setHoldObjects(CommandWriter.writeHold(hold));
+      case Command.HoldBestAvailable best ->
+          message.setHoldBestAvailable(CommandWriter.writeBestAvailable(best));
+    }
+    return message
+        .setOpen(convertOpenOrder(start.open()))
+        .setTicketType(validText(start.ticketType()))
+        .build();
+  }
+
+  private static Command convertPurchase(StartPurchaseMessage message) {
+    return new OrderCommand.StartPurchase(
+        message.hasHoldObjects()
+            ? CommandReader.readHold(requireKnown(message.getHoldObjects()))
+            : CommandReader.readBestAvailable(requireKnown(message.getHoldBestAvailable())),
+        convertOpenOrder(requireKnown(message.getOpen())),
+        message.getTicketType());
+  }
+
+  private static OrderCommand.OpenOrder convertOpenOrder(OpenOrderMessage message) {
     List<OrderItem> items = new ArrayList<>(message.getItemsCount());
     for (OrderItemMessage item : message.getItemsList()) {
       items.add(read(item));

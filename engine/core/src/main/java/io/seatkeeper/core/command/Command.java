@@ -25,6 +25,22 @@ public sealed interface Command
   /** Commands that hold, book or release objects. */
   sealed interface SaleCommand extends Command {}
 
+  /** Commands that hold objects for a token. */
+  sealed interface HoldCommand extends SaleCommand {
+    TokenLease lease();
+
+    ChannelAccess access();
+  }
+
+  /** The hold that a command is or contains; null if there is none. */
+  static @Nullable HoldCommand holdOf(Command command) {
+    return switch (command) {
+      case HoldCommand hold -> hold;
+      case OrderCommand.StartPurchase start -> start.hold();
+      default -> null;
+    };
+  }
+
   /** Commands the node itself writes. */
   sealed interface ShardCommand extends Command {}
 
@@ -225,7 +241,7 @@ public sealed interface Command
    * group.
    */
   record HoldObjects(TokenLease lease, List<Selection> selections, ChannelAccess access)
-      implements SaleCommand {
+      implements HoldCommand {
     public HoldObjects {
       selections = List.copyOf(selections);
     }
@@ -255,7 +271,7 @@ public sealed interface Command
       boolean acrossSections,
       boolean area,
       ChannelAccess access)
-      implements SaleCommand {
+      implements HoldCommand {
     public HoldBestAvailable {
       categories = List.copyOf(categories);
     }

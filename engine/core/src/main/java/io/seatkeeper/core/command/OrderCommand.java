@@ -1,5 +1,6 @@
 package io.seatkeeper.core.command;
 
+import io.seatkeeper.core.command.Command.HoldCommand;
 import java.util.List;
 
 /** Idempotent commands about one order. {@code docs/adr/0014} describes the order states. */
@@ -269,6 +270,25 @@ public sealed interface OrderCommand extends Command {
     /** The number in logs and snapshots. */
     public int number() {
       return number;
+    }
+  }
+
+  /**
+   * Holds places and opens their order atomically: if either is rejected, nothing changes.
+   *
+   * @param open for the hold's token. Without items, it orders the places that this hold takes
+   * @param ticketType the type of those tickets; empty for the first
+   */
+  record StartPurchase(HoldCommand hold, OpenOrder open, String ticketType)
+      implements OrderCommand {
+    @Override
+    public int event() {
+      return open.event();
+    }
+
+    @Override
+    public String order() {
+      return open.order();
     }
   }
 }

@@ -71,6 +71,11 @@ final class BestAvailableHandler implements Handler<HoldBestAvailable> {
     return holdHandler.hold(command.lease(), chosen, command.access());
   }
 
+  /** The places that the last successful check found. */
+  List<Selection> chosen() {
+    return chosen;
+  }
+
   /** An event's availability for one caller. */
   private static final class Places implements BestAvailable.OpenPlaces {
     private final EventState event;

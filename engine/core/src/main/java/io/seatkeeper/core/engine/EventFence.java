@@ -150,6 +150,11 @@ final class EventFence {
                   IntStream.of(open.event()), open.items().stream().mapToInt(OrderItem::event))
               .distinct()
               .toArray();
+      case OrderCommand.StartPurchase start ->
+          IntStream.concat(
+                  IntStream.of(eventsOf(start.open())), IntStream.of(eventsOf(start.hold())))
+              .distinct()
+              .toArray();
       case OrderCommand order -> new int[] {order.event()};
       case WaitingListCommand list -> new int[] {list.event()};
       case RoomCommand room -> new int[] {room.event()};

@@ -48,6 +48,17 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   @Override
   public @Nullable Outcome check(OpenOrder command) {
+    Outcome early = checkNew(command, command.items());
+    return early == null ? checkOrder(command, command.items(), PendingHold.NONE) : early;
+  }
+
+  /**
+   * Returns null for a well-formed command whose order does not exist yet.
+   *
+   * @param expected the items that an existing order must have for this to be a retry; empty for
+   *     any
+   */
+  @Nullable Outcome checkNew(OpenOrder command, List<OrderItem> expected) {
     Refused refused = checkShape(command);
     if (refused == null) {
       refused = selectionCheck.checkEvent(command.event(), null);
@@ -55,19 +66,31 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     if (refused != null) {
       return refused;
     }
-    String group = selectionCheck.checkedEvent(command.event()).group();
-    OrderView known = state.orders().find(group, command.order());
-    if (known != null) {
-      return retryOutcome(known, command);
-    }
-    refused = checkToken(command, group);
+    OrderView known = state.orders().find(groupOf(command), command.order());
+    return known == null ? null : retryOutcome(known, command, expected);
+  }
+
+  /**
+   * Checks a new order as if a pending hold had been applied.
+   *
+   * @param wanted empty for all that the token holds
+   */
+  @Nullable Refused checkOrder(OpenOrder command, List<OrderItem> wanted, PendingHold pending) {
+    String group = groupOf(command);
+    int slot = tokens.slotOf(command.token());
+    Refused refused =
+        slot == TokenTable.UNKNOWN && !pending.isNone() ? null : checkToken(command, slot, group);
     if (refused != null) {
       return refused;
     }
-    List<OrderItem> items = resolveItems(command, group);
-    refused = checkItems(items, command, group);
+    List<OrderItem> items = wanted.isEmpty() ? heldItems(slot, group) : wanted;
+    refused = checkItems(items, command, group, pending);
     refused = refused == null ? checkPromoCode(command) : refused;
-    return refused == null ? priceAndCheck(items, command) : refused;
+    return refused == null ? priceAndCheck(items, command, pending) : refused;
+  }
+
+  private String groupOf(OpenOrder command) {
+    return selectionCheck.checkedEvent(command.event()).group();
   }
 
   @Override
@@ -172,17 +195,17 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
             && code.ticketTypes().size() <= Limits.TICKET_TYPES);
   }
 
-  private Outcome retryOutcome(OrderView known, OpenOrder command) {
+  private Outcome retryOutcome(OrderView known, OpenOrder command, List<OrderItem> expected) {
     boolean same =
         known.token() == command.token()
             && known.hasEvent(command.event())
             && known.idempotencyId().equals(command.idempotencyId())
             && known.code().equals(command.code().code())
-            && (command.items().isEmpty()
+            && (expected.isEmpty()
                 || hasSellersTypes(known)
                 || Quote.matchesItems(
                     known.lines(),
-                    command.items(),
+                    expected,
                     VersionedFeature.PRICE_TIERS.isEnabledAt(state.behaviourVersion())));
     if (!same) {
       return new Refused(Rejection.ORDER_EXISTS, command.order());
@@ -197,8 +220,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return order.state() == OrderState.OPEN && !state.view().returnsClaimedBy(order).isEmpty();
   }
 
-  private @Nullable Refused checkToken(OpenOrder command, String group) {
-    int slot = tokens.slotOf(command.token());
+  private @Nullable Refused checkToken(OpenOrder command, int slot, String group) {
     if (slot == TokenTable.UNKNOWN || tokens.isEnded(slot)) {
       return new Refused(Rejection.TOKEN_EXPIRED, "");
     }
@@ -217,13 +239,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
         : null;
   }
 
-  /** The command's items, or else all of the token's holds in the group. */
-  private List<OrderItem> resolveItems(OpenOrder command, String group) {
-    if (!command.items().isEmpty()) {
-      return command.items();
-    }
+  private List<OrderItem> heldItems(int slot, String group) {
     List<OrderItem> items = new ArrayList<>();
-    int slot = tokens.slotOf(command.token());
     for (int at = 0; at < tokens.holdingCount(slot); at++) {
       EventState event = selectionCheck.checkedEvent(tokens.holdingEvent(slot, at));
       if (event.group().equals(group)) {
@@ -236,7 +253,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   /** The events are of one group, and on sale to the caller; the token holds what is ordered. */
-  private @Nullable Refused checkItems(List<OrderItem> items, OpenOrder command, String group) {
+  private @Nullable Refused checkItems(
+      List<OrderItem> items, OpenOrder command, String group, PendingHold pending) {
     if (items.isEmpty()) {
       return new Refused(Rejection.NOTHING_SELECTED, "");
     }
@@ -261,7 +279,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
       }
     }
     for (int at = 0; at < items.size(); at++) {
-      Refused refused = checkHeld(items, at, command.token());
+      Refused refused = checkHeld(items, at, command.token(), pending);
       if (refused != null) {
         return refused;
       }
@@ -269,7 +287,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     return null;
   }
 
-  private @Nullable Refused checkHeld(List<OrderItem> items, int at, long token) {
+  private @Nullable Refused checkHeld(
+      List<OrderItem> items, int at, long token, PendingHold pending) {
     OrderItem item = items.get(at);
     EventState event = selectionCheck.checkedEvent(item.event());
     Refused refused = selectionCheck.checkObject(event, item.object(), item.quantity());
@@ -288,8 +307,8 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     }
     boolean held =
         area
-            ? event.area(item.object()).heldBy(token) >= quantity
-            : event.tokenOf(item.object()) == token;
+            ? event.area(item.object()).heldBy(token) + pending.quantityOf(item) >= quantity
+            : event.tokenOf(item.object()) == token || pending.quantityOf(item) > 0;
     if (!held) {
       return new Refused(Rejection.NOT_HELD_BY_TOKEN, SelectionCheck.label(event, item.object()));
     }
@@ -306,14 +325,15 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   }
 
   /** Prices the order, and checks its deadline, its reference and the shard's capacity. */
-  private @Nullable Refused priceAndCheck(List<OrderItem> items, OpenOrder command) {
+  private @Nullable Refused priceAndCheck(
+      List<OrderItem> items, OpenOrder command, PendingHold pending) {
     CheckoutPricer pricer =
         new CheckoutPricer(
             state.view(),
             (event, type) -> state.orders().ticketsOrdered(event, type, state.behaviourVersion()),
             command,
             Limits.OBJECTS_PER_COMMAND);
-    Refused refused = pricer.price(items);
+    Refused refused = pricer.price(items, item -> pendingInGeneral(item, pending));
     if (refused != null) {
       return refused;
     }
@@ -336,6 +356,13 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     quote = pricer.quote();
     claims = pricer.claims();
     return null;
+  }
+
+  private int pendingInGeneral(OrderItem item, PendingHold pending) {
+    EventState event = selectionCheck.checkedEvent(item.event());
+    return saleGate
+        .scope(event, pending.access())
+        .generalQuantity(event, event.area(item.object()), pending.quantityOf(item));
   }
 
   static Outcome openedOutcome(OrderView order) {

@@ -12,6 +12,7 @@ import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.order.OrderLedger.Refund;
@@ -46,7 +47,6 @@ import org.jspecify.annotations.Nullable;
 final class OrderHandler implements Handler<OrderCommand> {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
-  private final OpenOrderHandler open;
   private final CorrectionHandler corrections;
   private final ProlongOrderHandler prolonging;
   private final OrderTransitions transitions;
@@ -55,14 +55,12 @@ final class OrderHandler implements Handler<OrderCommand> {
   OrderHandler(
       ShardState state,
       SelectionCheck selectionCheck,
-      OpenOrderHandler open,
       CorrectionHandler corrections,
       TicketHandler tickets,
       OrderTransitions transitions) {
     this.tickets = tickets;
     this.state = state;
     this.selectionCheck = selectionCheck;
-    this.open = open;
     this.corrections = corrections;
     this.transitions = transitions;
     this.prolonging = new ProlongOrderHandler(state, selectionCheck, transitions);
@@ -70,9 +68,6 @@ final class OrderHandler implements Handler<OrderCommand> {
 
   @Override
   public @Nullable Outcome check(OrderCommand command) {
-    if (command instanceof OpenOrder opening) {
-      return open.check(opening);
-    }
     Refused refused = selectionCheck.checkFeature(requiredFeature(command));
     if (refused == null) {
       refused = checkShape(command);
@@ -99,7 +94,8 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ProlongOrder prolong -> prolonging.check(prolong, order);
       case ExtendReservation extend -> prolonging.check(extend, order);
       case RecordRefundFailure failure -> checkRefundFailure(failure, order);
-      case OpenOrder opening -> throw new IllegalStateException("it was checked by its own");
+      case OpenOrder _, StartPurchase _ ->
+          throw new IllegalStateException("it has its own handler");
     };
   }
 
@@ -122,9 +118,6 @@ final class OrderHandler implements Handler<OrderCommand> {
 
   @Override
   public Outcome apply(OrderCommand command) {
-    if (command instanceof OpenOrder opening) {
-      return open.apply(opening);
-    }
     OrderView order = Objects.requireNonNull(findOrder(command));
     String reference = order.reference();
     return switch (command) {
@@ -170,7 +163,8 @@ final class OrderHandler implements Handler<OrderCommand> {
         applyRefund(refund, order);
         yield new RefundRecorded(reference);
       }
-      case OpenOrder opening -> throw new IllegalStateException("it was carried out by its own");
+      case OpenOrder _, StartPurchase _ ->
+          throw new IllegalStateException("it has its own handler");
     };
   }
 
@@ -257,7 +251,7 @@ final class OrderHandler implements Handler<OrderCommand> {
             ? new Refused(Rejection.MALFORMED_COMMAND, "amount")
             : refused;
       }
-      case OpenOrder opening -> null;
+      case OpenOrder _, StartPurchase _ -> null;
       case FailOrder fail -> null;
       case CancelOrder cancel -> null;
       case VoidOrder voiding -> null;

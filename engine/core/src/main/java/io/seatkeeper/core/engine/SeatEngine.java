@@ -99,6 +99,8 @@ public final class SeatEngine {
   private final SaleSettingsHandler.Schedule scheduleSale;
   private final SaleSettingsHandler.Transition setSaleState;
   private final SaleSettingsHandler.Stop stopSale;
+  private final OpenOrderHandler openOrder;
+  private final PurchaseHandler startPurchase;
   private final OrderHandler order;
   private final WaitingRoomHandler room;
   private final WaitingListHandler waitingList;
@@ -136,7 +138,9 @@ public final class SeatEngine {
     expiry = new DeadlineExpiry(state, transfers, orderTransfers);
     hold = new HoldHandler(selectionCheck, leaseCheck, saleGate, transfers);
     holdBestAvailable = new BestAvailableHandler(selectionCheck, leaseCheck, saleGate, hold);
-    takenPrecheck = new TakenSeatPrecheck(state, hold, holdBestAvailable);
+    openOrder = new OpenOrderHandler(state, selectionCheck, saleGate, changes);
+    startPurchase = new PurchaseHandler(selectionCheck, hold, holdBestAvailable, openOrder);
+    takenPrecheck = new TakenSeatPrecheck(state, hold, holdBestAvailable, startPurchase);
     book = new BookingHandler(selectionCheck, leaseCheck, saleGate, state.tokens(), transfers);
     release = new ReleaseHandler(selectionCheck, state.tokens(), transfers);
     changeStatus = new StatusHandler(selectionCheck, transfers);
@@ -168,7 +172,6 @@ public final class SeatEngine {
         new OrderHandler(
             state,
             selectionCheck,
-            new OpenOrderHandler(state, selectionCheck, saleGate, changes),
             corrections,
             new TicketHandler(state, selectionCheck, transfers, orderTransfers, allocator),
             orderTransfers);
@@ -353,6 +356,8 @@ public final class SeatEngine {
       case EndToken ended -> checkAndApply(endToken, ended, key);
       case ExtendToken extended -> checkAndApply(extendToken, extended, key);
       case Command.SetTokenDeadline set -> checkAndApply(setTokenDeadline, set, key);
+      case OrderCommand.OpenOrder open -> checkAndApply(openOrder, open, key);
+      case OrderCommand.StartPurchase start -> checkAndApply(startPurchase, start, key);
       case OrderCommand step -> checkAndApply(order, step, key);
       case WaitingListCommand about -> checkAndApply(waitingList, about, key);
       case RoomCommand about -> checkAndApply(room, about, key);

@@ -1,11 +1,11 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Caller;
-import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardState;
@@ -17,10 +17,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class TakenSeatPrecheck {
   private final ShardState state;
+  private final PurchaseHandler startPurchase;
   private final HoldHandler hold;
   private final BestAvailableHandler holdBestAvailable;
 
-  TakenSeatPrecheck(ShardState state, HoldHandler hold, BestAvailableHandler holdBestAvailable) {
+  TakenSeatPrecheck(
+      ShardState state,
+      HoldHandler hold,
+      BestAvailableHandler holdBestAvailable,
+      PurchaseHandler startPurchase) {
+    this.startPurchase = startPurchase;
     this.state = state;
     this.hold = hold;
     this.holdBestAvailable = holdBestAvailable;
@@ -34,11 +40,11 @@ final class TakenSeatPrecheck {
     try {
       Outcome early =
           switch (request.command()) {
-            case HoldObjects held when isTimeIndependent(held.lease(), held.access(), logMillis) ->
-                hold.check(held);
-            case HoldBestAvailable best
-                when isTimeIndependent(best.lease(), best.access(), logMillis) ->
+            case HoldObjects held when isTimeIndependent(held, logMillis) -> hold.check(held);
+            case HoldBestAvailable best when isTimeIndependent(best, logMillis) ->
                 holdBestAvailable.check(best);
+            case StartPurchase start when isTimeIndependent(start.hold(), logMillis) ->
+                startPurchase.checkHold(start);
             default -> null;
           };
       return early instanceof Refused refused && refused.rejection().isSeatTaken() ? refused : null;
@@ -49,8 +55,9 @@ final class TakenSeatPrecheck {
   }
 
   /** Whether time cannot affect the request: its token is alive, and it has no presale code. */
-  private static boolean isTimeIndependent(TokenLease lease, ChannelAccess access, long logMillis) {
-    boolean hasCode = access.caller() instanceof Caller.Buyer buyer && !buyer.codeHash().isEmpty();
-    return lease.deadlineLogMillis() > logMillis && !hasCode;
+  private static boolean isTimeIndependent(HoldCommand command, long logMillis) {
+    boolean hasCode =
+        command.access().caller() instanceof Caller.Buyer buyer && !buyer.codeHash().isEmpty();
+    return command.lease().deadlineLogMillis() > logMillis && !hasCode;
   }
 }

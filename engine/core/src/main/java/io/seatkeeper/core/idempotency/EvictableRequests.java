@@ -3,8 +3,6 @@ package io.seatkeeper.core.idempotency;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.OrderCommand;
 
@@ -21,12 +19,7 @@ public final class EvictableRequests {
 
   public static boolean isEvictable(Command command) {
     return switch (command) {
-      case HoldObjects _,
-          HoldBestAvailable _,
-          ExtendToken _,
-          Command.SetTokenDeadline _,
-          EndToken _ ->
-          true;
+      case Command.HoldCommand _, ExtendToken _, Command.SetTokenDeadline _, EndToken _ -> true;
       case ReleaseObjects release -> release.token() != 0;
       case OrderCommand _ -> true;
       default -> false;

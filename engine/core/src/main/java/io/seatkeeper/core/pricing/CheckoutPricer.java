@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.ToIntBiFunction;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,8 @@ public final class CheckoutPricer {
   /** Whether the order is of a waiting list offer, and has no more places than that. */
   private boolean ofOffer;
 
+  private ToIntFunction<OrderItem> pending = _ -> 0;
+
   /**
    * @param ordered the tickets of an event and type that count towards its tier
    */
@@ -64,6 +67,16 @@ public final class CheckoutPricer {
 
   public List<Offer> claims() {
     return claims;
+  }
+
+  /**
+   * Prices items as they will be after a hold.
+   *
+   * @param pendingInGeneral the places of an area's general allotment that the hold will take
+   */
+  public @Nullable Refused price(List<OrderItem> items, ToIntFunction<OrderItem> pendingInGeneral) {
+    pending = pendingInGeneral;
+    return price(items);
   }
 
   /** Prices items that the command's token holds; null if they can be ordered. */
@@ -242,11 +255,12 @@ public final class CheckoutPricer {
       return 1;
     }
     int unpromised = new TierBudget(view, event, command.token()).availableReturns(item.object());
+    int taking = pending.applyAsInt(item);
     int wanted =
         !beforeUnsold
-            ? unpromised - event.freeToPublic(item.object())
+            ? unpromised - (event.freeToPublic(item.object()) - taking)
             : ofOffer ? offers : unpromised;
-    return Math.clamp(wanted, 0, event.heldInGeneral(item.object(), command.token()));
+    return Math.clamp(wanted, 0, event.heldInGeneral(item.object(), command.token()) + taking);
   }
 
   /**

@@ -102,6 +102,7 @@ public final class MinimumCommandVersion {
   private static final int TWENTY_SECOND = 22;
   private static final int TWENTY_FOURTH = 24;
   private static final int TWENTY_SIXTH = 26;
+  private static final int TWENTY_EIGHTH = 28;
 
   private MinimumCommandVersion() {}
 
@@ -196,6 +197,8 @@ public final class MinimumCommandVersion {
     return switch (command) {
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
           withoutFees || !note.isNone() ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
+      case OrderCommand.StartPurchase(var hold, var open, _) ->
+          Math.max(TWENTY_EIGHTH, Math.max(ofSale(hold), ofOrder(open)));
       case ProlongOrder(_, _, _) -> TENTH;
       case OrderCommand.ChangeTicket(_, _, var action, _, _, _, _, _) ->
           switch (action) {

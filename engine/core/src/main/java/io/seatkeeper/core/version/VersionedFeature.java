@@ -153,7 +153,10 @@ public enum VersionedFeature {
   PERSONAL_DATA_LIMITS(26),
 
   /** Purged events move with their group. Older nodes would omit their receipts. */
-  PURGED_EVENT_MOVES(27);
+  PURGED_EVENT_MOVES(27),
+
+  /** One command holds places and opens their order. */
+  PURCHASES(28);
 
   private final int since;
 

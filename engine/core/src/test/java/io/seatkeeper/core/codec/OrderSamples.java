@@ -19,6 +19,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Function;
 
@@ -106,6 +107,15 @@ final class OrderSamples {
         random ->
             new OrderCommand.RecordRefund(
                 number(random), text(random), text(random), text(random), random.nextLong()));
+    kinds.put(
+        OrderCommand.StartPurchase.class,
+        random ->
+            new OrderCommand.StartPurchase(
+                random.nextBoolean()
+                    ? sample(random, Command.HoldObjects.class)
+                    : sample(random, Command.HoldBestAvailable.class),
+                sample(random, OrderCommand.OpenOrder.class),
+                text(random)));
     return kinds;
   }
 
@@ -200,5 +210,9 @@ final class OrderSamples {
             each ->
                 new SaleSchedule.PresaleWindow(
                     text(each), text(each), each.nextLong(), each.nextLong())));
+  }
+
+  private static <C> C sample(Random random, Class<C> kind) {
+    return kind.cast(Objects.requireNonNull(Samples.COMMANDS.get(kind)).apply(random));
   }
 }

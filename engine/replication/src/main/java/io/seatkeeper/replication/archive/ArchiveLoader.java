@@ -89,7 +89,8 @@ public final class ArchiveLoader {
     return request.by().isEmpty()
         && (command instanceof Command.SaleCommand
             || command instanceof RoomCommand
-            || command instanceof OrderCommand.OpenOrder);
+            || command instanceof OrderCommand.OpenOrder
+            || command instanceof OrderCommand.StartPurchase);
   }
 
   /** Loads an archive, or joins the load in progress. Fails with a {@link ShardException}. */

@@ -1,6 +1,8 @@
 package io.seatkeeper.simulation.check;
 
 import io.seatkeeper.core.command.Command.GroupCommand;
+import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -47,6 +49,12 @@ final class AtomicityInvariant {
           case Outcome.OrderCancelled done -> done.objects();
           case Outcome.OrderVoided done -> done.objects();
           case Outcome.OrderCorrected done -> done.objects();
+          case Outcome.OrderOpened _
+              when request.command() instanceof StartPurchase start
+                  && DeadlineInvariant.hasOpenedOrder(applied) ->
+              start.hold() instanceof HoldObjects hold
+                  ? hold.selections().stream().mapToInt(Selection::size).sum()
+                  : Math.max(1, objects);
           default -> 0;
         };
     if (!nothing && !isGroupCommand(request) && objects != promised) {

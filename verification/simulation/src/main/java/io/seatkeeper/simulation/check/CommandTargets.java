@@ -66,8 +66,8 @@ record CommandTargets(Map<Integer, ShadowEventState> events) {
 
   static long tokenOf(Command command) {
     return switch (command) {
-      case HoldObjects hold -> hold.lease().token();
-      case HoldBestAvailable hold -> hold.lease().token();
+      case Command.HoldCommand hold -> hold.lease().token();
+      case OrderCommand.StartPurchase start -> tokenOf(start.hold());
       case EndToken end -> end.lease().token();
       case Command.SetTokenDeadline set -> set.lease().token();
       case BookObjects book -> book.token();

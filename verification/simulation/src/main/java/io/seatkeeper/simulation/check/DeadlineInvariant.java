@@ -1,11 +1,12 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Command.SetTokenDeadline;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.command.WaitingListCommand;
@@ -60,7 +61,7 @@ final class DeadlineInvariant {
    */
   record Tombstone(long token, long least, long most) {}
 
-  private static boolean hasOpenedOrder(ApplyResult applied) {
+  static boolean hasOpenedOrder(ApplyResult applied) {
     return applied.changes().stream()
         .anyMatch(
             change -> change instanceof OrderChanged order && order.state() == OrderState.OPEN);
@@ -143,6 +144,12 @@ final class DeadlineInvariant {
     } else if (applied.outcome() instanceof TokenExtended extended) {
       extendTokenDeadline(extended.token(), extended.deadlineLogMillis());
     }
+    if (request.command() instanceof StartPurchase start && hasOpenedOrder(applied)) {
+      TokenLease lease = start.hold().lease();
+      long deadline = tokens.getOrDefault(lease.token(), lease.deadlineLogMillis());
+      recordHold(request, new ObjectsHeld(lease.token(), deadline, List.of()), logMillis, faults);
+      recordResponse(Request.unkeyed(start.open()), applied, groupOfOrder, logMillis, faults);
+    }
     if (applied.outcome() instanceof OrderOpened opened
         && request.command() instanceof OpenOrder open
         && hasOpenedOrder(applied)
@@ -198,12 +205,8 @@ final class DeadlineInvariant {
   }
 
   private void recordHold(Request request, ObjectsHeld held, long logMillis, List<String> faults) {
-    long leased =
-        switch (request.command()) {
-          case HoldObjects hold -> hold.lease().deadlineLogMillis();
-          case HoldBestAvailable hold -> hold.lease().deadlineLogMillis();
-          default -> Long.MIN_VALUE;
-        };
+    HoldCommand hold = Command.holdOf(request.command());
+    long leased = hold == null ? Long.MIN_VALUE : hold.lease().deadlineLogMillis();
     if (!tokens.containsKey(held.token()) && held.deadlineLogMillis() > leased) {
       faults.add("I4: held for longer than the lease allows: " + held);
     }

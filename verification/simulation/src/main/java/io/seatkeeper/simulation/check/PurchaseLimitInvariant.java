@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
@@ -83,8 +84,8 @@ final class PurchaseLimitInvariant {
     }
     buyerInRequest =
         switch (request.command()) {
-          case HoldObjects hold -> hold.lease().buyer();
-          case HoldBestAvailable hold -> hold.lease().buyer();
+          case Command.HoldCommand hold -> hold.lease().buyer();
+          case StartPurchase start -> start.hold().lease().buyer();
           case BookObjects book -> book.buyer();
           case CorrectOrder correct ->
               buyerOfOrder.getOrDefault(new OrderKey(correct.event(), correct.order()), "");
@@ -169,6 +170,7 @@ final class PurchaseLimitInvariant {
     touched.clear();
     boolean took =
         applied.outcome() instanceof ObjectsHeld
+            || DeadlineInvariant.hasOpenedOrder(applied)
             || (applied.outcome() instanceof ObjectsBooked booked && booked.objects() > 0);
     if (took && !applied.repeated()) {
       checkLimits(request.command(), view, faults);
@@ -229,6 +231,7 @@ final class PurchaseLimitInvariant {
         String buyer = buyerOfToken.getOrDefault(hold.lease().token(), "");
         checkLimit(hold.event(), buyer, view, faults);
       }
+      case StartPurchase start -> checkLimits(start.hold(), view, faults);
       case BookObjects book when book.token() == 0 -> {
         for (Selection selection : book.selections()) {
           checkLimit(selection.event(), book.buyer(), view, faults);

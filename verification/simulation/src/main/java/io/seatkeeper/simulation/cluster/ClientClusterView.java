@@ -17,6 +17,7 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
@@ -277,6 +278,8 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
       case HoldObjects hold ->
           new HoldObjects(withSignedIdentity(hold.lease()), hold.selections(), hold.access());
       case HoldBestAvailable best -> TimeShift.withLease(best, withSignedIdentity(best.lease()));
+      case StartPurchase start ->
+          TimeShift.mapParts(start, part -> toAllowedCommand(part, oldestBuild));
       case EndToken end -> new EndToken(withSignedIdentity(end.lease()));
       case Command.SetTokenDeadline set ->
           new Command.SetTokenDeadline(withSignedIdentity(set.lease()));

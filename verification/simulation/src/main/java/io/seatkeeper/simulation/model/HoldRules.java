@@ -6,6 +6,7 @@ import static io.seatkeeper.simulation.model.NaiveObject.HELD;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
@@ -28,7 +29,38 @@ final class HoldRules {
     this.selectionRules = new SelectionRules(shard);
   }
 
-  Outcome hold(HoldObjects command) {
+  private record CheckedHold(NaiveToken token, List<Pick> picks, List<Selection> selections) {}
+
+  Outcome hold(HoldCommand command) {
+    CheckedHold hold = check(command);
+    shard.beginChange();
+    applyHold(hold.token, hold.picks, command.access());
+    return new Outcome.ObjectsHeld(hold.token.token, hold.token.deadlineLogMillis, hold.selections);
+  }
+
+  /** Holds, and adds the steps that restore the earlier state. */
+  List<Pick> holdUndoably(HoldCommand command, List<Runnable> undo) {
+    CheckedHold hold = check(command);
+    if (!shard.tokens.contains(hold.token)) {
+      undo.add(() -> shard.tokens.remove(hold.token));
+    }
+    undo.add(hold.token::pruneHolds);
+    for (Pick pick : hold.picks) {
+      undo.add(pick.object().savepoint());
+      undo.add(shard::forgetLastChange);
+    }
+    applyHold(hold.token, hold.picks, command.access());
+    return hold.picks;
+  }
+
+  private CheckedHold check(HoldCommand command) {
+    return switch (command) {
+      case HoldObjects hold -> checkObjects(hold);
+      case HoldBestAvailable best -> checkBestAvailable(best);
+    };
+  }
+
+  private CheckedHold checkObjects(HoldObjects command) {
     TokenLease lease = command.lease();
     selectionRules.checkShape(command.selections());
     ModelRejection.throwIf(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
@@ -51,11 +83,10 @@ final class HoldRules {
           .forEach(event -> OrphanSeatRules.check(event, picks, command.access()));
     }
 
-    applyHold(token, picks, command.access());
-    return new Outcome.ObjectsHeld(token.token, token.deadlineLogMillis, command.selections());
+    return new CheckedHold(token, picks, command.selections());
   }
 
-  Outcome holdBestAvailable(HoldBestAvailable command) {
+  private CheckedHold checkBestAvailable(HoldBestAvailable command) {
     TokenLease lease = command.lease();
     ModelRejection.throwIf(lease.token() == 0, Rejection.MALFORMED_COMMAND, "token");
     ModelRejection.throwIf(
@@ -71,9 +102,7 @@ final class HoldRules {
     checkTokenCap(token, List.of(event), picks);
     SelectionRules.checkPurchaseLimit(token.buyer, List.of(event), picks);
 
-    applyHold(token, picks, command.access());
-    return new Outcome.ObjectsHeld(
-        token.token, token.deadlineLogMillis, List.of(toSelection(event, picks)));
+    return new CheckedHold(token, picks, List.of(toSelection(event, picks)));
   }
 
   /** Step 4: the token as the shard knows it, or as the lease states it. */
@@ -109,7 +138,6 @@ final class HoldRules {
   }
 
   private void applyHold(NaiveToken token, List<Pick> picks, ChannelAccess access) {
-    shard.beginChange();
     if (!shard.tokens.contains(token)) {
       shard.tokens.add(token);
     }

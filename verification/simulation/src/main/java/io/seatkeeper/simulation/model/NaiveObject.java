@@ -131,4 +131,22 @@ public final class NaiveObject {
     }
     return sum;
   }
+
+  /** Returns a step that restores the present owners. */
+  Runnable savepoint() {
+    String oldStatus = status;
+    long oldToken = token;
+    String oldBuyer = buyer;
+    List<Share> oldShares =
+        shares.stream()
+            .map(each -> new Share(each.channel, each.token, each.order, each.buyer, each.quantity))
+            .toList();
+    return () -> {
+      status = oldStatus;
+      token = oldToken;
+      buyer = oldBuyer;
+      shares.clear();
+      shares.addAll(oldShares);
+    };
+  }
 }

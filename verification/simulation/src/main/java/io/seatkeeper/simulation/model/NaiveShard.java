@@ -15,8 +15,6 @@ import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Command.ForgetEvent;
 import io.seatkeeper.core.command.Command.GroupCommand;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.NumberEvents;
 import io.seatkeeper.core.command.Command.PlacementCommand;
 import io.seatkeeper.core.command.Command.ReleaseObjects;
@@ -70,7 +68,7 @@ public final class NaiveShard extends NaiveView {
   private final DeletionRules deletionRules = new DeletionRules(this);
   final TokenRules tokenRules = new TokenRules(this);
   private final SaleRules saleRules = new SaleRules(this);
-  private final HoldRules holdRules = new HoldRules(this, saleRules);
+  final HoldRules holdRules = new HoldRules(this, saleRules);
   private final BookingRules bookingRules = new BookingRules(this, saleRules);
   private final ReleaseRules releaseRules = new ReleaseRules(this);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
@@ -176,8 +174,7 @@ public final class NaiveShard extends NaiveView {
       case ForgetEvent forget -> deletionRules.purge(forget);
       case ChangeChart change -> new ChartChangeRules(this).change(change);
       case UpdateObjects update -> eventRules.updateObjects(update);
-      case HoldObjects hold -> holdRules.hold(hold);
-      case HoldBestAvailable best -> holdRules.holdBestAvailable(best);
+      case Command.HoldCommand hold -> holdRules.hold(hold);
       case BookObjects book -> bookingRules.book(book);
       case ReleaseObjects release -> releaseRules.release(release);
       case EndToken end -> releaseRules.endToken(end);
@@ -374,5 +371,9 @@ public final class NaiveShard extends NaiveView {
 
   private StatusRules statusRules() {
     return new StatusRules(this, saleRules, bookingRules, releaseRules);
+  }
+
+  void forgetLastChange() {
+    requireEvent(changes.removeLast().event()).version--;
   }
 }

@@ -20,6 +20,7 @@ import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Model rules for opening an order: who may open it, what it may contain, and its price. */
 final class OpenOrderRules {
@@ -50,17 +51,28 @@ final class OpenOrderRules {
   }
 
   Outcome open(OpenOrder command) {
+    Outcome repeated = repeatedOutcome(command, command.items());
+    return repeated == null ? openNew(command, command.items()) : repeated;
+  }
+
+  /** Null if the order is new. */
+  @Nullable Outcome repeatedOutcome(OpenOrder command, List<OrderItem> items) {
     String reference = command.order();
     checkShape(command);
     String group = selectionRules.event(command.event()).group();
     for (OrderView known : shard.orders) {
       if (known.group().equals(group) && known.reference().equals(reference)) {
-        return handleRepeatedOpen(known, command);
+        return handleRepeatedOpen(known, command, items);
       }
     }
+    return null;
+  }
+
+  Outcome openNew(OpenOrder command, List<OrderItem> wanted) {
+    String reference = command.order();
+    String group = selectionRules.event(command.event()).group();
     NaiveToken token = requireUsableToken(command, group);
-    List<OrderItem> items =
-        command.items().isEmpty() ? allHeldItems(token, group) : command.items();
+    List<OrderItem> items = wanted.isEmpty() ? allHeldItems(token, group) : wanted;
     checkItems(items, command, group);
     annotationRules.checkPromoCodeLimit(command);
     ClaimRules.PricedOrder priced =
@@ -172,13 +184,12 @@ final class OpenOrderRules {
     }
   }
 
-  private Outcome handleRepeatedOpen(OrderView known, OpenOrder command) {
+  private Outcome handleRepeatedOpen(OrderView known, OpenOrder command, List<OrderItem> items) {
     boolean same =
         known.token() == command.token()
             && known.events().contains(command.event())
             && known.idempotencyId().equals(command.idempotencyId())
             && known.annotations().code().equals(command.code().code());
-    List<OrderItem> items = command.items();
     if (!items.isEmpty()
         && (known.state() != OrderState.OPEN || shard.returnsClaimedBy(known).isEmpty())) {
       List<OrderLine> left = new ArrayList<>(known.lines());

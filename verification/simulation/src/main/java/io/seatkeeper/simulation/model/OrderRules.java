@@ -61,6 +61,7 @@ final class OrderRules {
           case ExtendReservation extend -> 21;
           case RecordRefundFailure failure -> 10;
           case OpenOrder open -> OpenOrderRules.requiredVersion(open);
+          case OrderCommand.StartPurchase start -> 28;
           case CorrectOrder correct -> 9;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
@@ -69,6 +70,8 @@ final class OrderRules {
     shard.checkBehaviour(needed);
     return switch (command) {
       case OpenOrder open -> openRules.open(open);
+      case OrderCommand.StartPurchase start ->
+          new PurchaseRules(shard, shard.holdRules, openRules).start(start);
       case ConfirmOrder confirm -> confirm(confirm);
       case FailOrder fail -> fail(fail);
       case CancelOrder cancel -> cancel(cancel);

@@ -3,9 +3,8 @@ package io.seatkeeper.simulation.modelcheck;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.EndToken;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
@@ -39,8 +38,8 @@ public final class RecentIdentifiers {
       keys.add(request.key());
     }
     switch (request.command()) {
-      case HoldObjects hold -> add(hold.lease());
-      case HoldBestAvailable hold -> add(hold.lease());
+      case Command.HoldCommand hold -> add(hold.lease());
+      case StartPurchase start -> add(start.hold().lease());
       case EndToken end -> add(end.lease());
       case Command.SetTokenDeadline set -> add(set.lease());
       case BookObjects book -> buyers.add(book.buyer());

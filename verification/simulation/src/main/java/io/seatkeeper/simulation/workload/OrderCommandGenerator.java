@@ -3,6 +3,8 @@ package io.seatkeeper.simulation.workload;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ExtendToken;
+import io.seatkeeper.core.command.Command.HoldCommand;
+import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
@@ -11,9 +13,11 @@ import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -21,20 +25,28 @@ import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Generates checkout and payment provider commands: on time, duplicated, late and mixed up. */
 final class OrderCommandGenerator {
   private static final int REMEMBERED = 20;
 
   private final SeededRandom random;
+  private final SaleCommandGenerator sales;
   private final GeneratorContext context;
   private final GeneratorClock clock;
   private final CorrectionCommandGenerator corrections;
   private final OrderAnnotationCommandGenerator annotations;
   private final List<OpenOrder> opened = new ArrayList<>();
+  private @Nullable StartPurchase lastPurchase;
   private int orders;
 
-  OrderCommandGenerator(SeededRandom random, GeneratorContext context, GeneratorClock clock) {
+  OrderCommandGenerator(
+      SeededRandom random,
+      GeneratorContext context,
+      GeneratorClock clock,
+      SaleCommandGenerator sales) {
+    this.sales = sales;
     this.random = random;
     this.context = context;
     this.clock = clock;
@@ -59,7 +71,8 @@ final class OrderCommandGenerator {
     }
     List<OrderView> known = context.orders(event.event());
     if (kind <= 40 || known.isEmpty()) {
-      return open(event);
+      boolean purchases = VersionedFeature.PURCHASES.isEnabledAt(context.behaviourVersion());
+      return purchases && random.chance(40) ? startPurchase(event) : open(event, null);
     }
     if (random.chance(25) && !context.refundsDue(event.workspace()).isEmpty()) {
       OrderView due = random.oneOf(context.refundsDue(event.workspace()));
@@ -81,15 +94,34 @@ final class OrderCommandGenerator {
     return new ExtendToken(random.onceIn(60) ? 0 : token, from + more);
   }
 
-  private Command open(EventView event) {
-    if (!opened.isEmpty() && random.chance(12)) {
+  private Command startPurchase(EventView event) {
+    if (lastPurchase == null || random.chance(90)) {
+      HoldCommand hold = random.chance(60) ? sales.hold(event) : sales.holdBestAvailable(event);
+      lastPurchase = new StartPurchase(hold, open(event, hold), ticketType(event));
+    }
+    return lastPurchase;
+  }
+
+  /**
+   * @param hold the one that comes with the order; null for none
+   */
+  private OpenOrder open(EventView event, @Nullable HoldCommand hold) {
+    if (hold == null && !opened.isEmpty() && random.chance(12)) {
       return repeatOpenOrder(random.oneOf(opened));
     }
     orders++;
     String reference =
         random.chance(94) ? "paid-" + orders : random.oneOf("order-1", "order-2", "");
-    long token = tokenOf(event);
-    List<OrderItem> items = random.chance(35) ? List.of() : items(event, token);
+    long token = hold == null ? tokenOf(event) : hold.lease().token();
+    List<OrderItem> items = new ArrayList<>(random.chance(35) ? List.of() : items(event, token));
+    if (hold instanceof HoldObjects objects && random.chance(60)) {
+      for (Selection held : objects.selections()) {
+        for (int at = 0; at < held.size(); at++) {
+          items.add(
+              new OrderItem(held.event(), held.object(at), held.quantity(at), ticketType(event)));
+        }
+      }
+    }
     long payBy = clock.logMillis() + random.between(300, 15_000);
     if (random.chance(5)) {
       payBy = clock.logMillis() + random.oneOf(0, -7, 100_000_000);
@@ -115,7 +147,7 @@ final class OrderCommandGenerator {
   }
 
   /** An earlier opening once more, as after a lost answer, or with something changed. */
-  private Command repeatOpenOrder(OpenOrder earlier) {
+  private OpenOrder repeatOpenOrder(OpenOrder earlier) {
     int kind = random.between(1, 4);
     return new OpenOrder(
         earlier.event(),

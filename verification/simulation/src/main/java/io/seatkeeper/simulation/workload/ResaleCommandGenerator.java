@@ -3,11 +3,13 @@ package io.seatkeeper.simulation.workload;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.Prices;
@@ -28,6 +30,7 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import java.util.ArrayList;
@@ -166,7 +169,11 @@ final class ResaleCommandGenerator {
         new TokenLease(
             random.anyLong(), event.workspace(), clock.logMillis() + 5000, "fan-" + orders);
     List<Command> commands = new ArrayList<>(pay(event, lease.token()));
-    commands.addFirst(new Command.HoldObjects(lease, selections, ChannelAccess.EVERY));
+    HoldObjects hold = new HoldObjects(lease, selections, ChannelAccess.EVERY);
+    boolean atomic =
+        VersionedFeature.PURCHASES.isEnabledAt(context.behaviourVersion()) && orders % 2 == 0;
+    commands.addFirst(
+        atomic ? new StartPurchase(hold, (OpenOrder) commands.removeFirst(), "") : hold);
     return commands;
   }
 

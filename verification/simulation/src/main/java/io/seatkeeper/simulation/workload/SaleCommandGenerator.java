@@ -67,7 +67,7 @@ final class SaleCommandGenerator {
         : new EndToken(lease);
   }
 
-  private Command hold(EventView event) {
+  HoldObjects hold(EventView event) {
     TokenLease lease = lease(event);
     ObjectOwners.ObjectFilter wanted =
         random.chance(85)
@@ -76,7 +76,7 @@ final class SaleCommandGenerator {
     return new HoldObjects(lease, randomSelections(event, wanted), randomChannelAccess());
   }
 
-  private Command holdBestAvailable(EventView event) {
+  HoldBestAvailable holdBestAvailable(EventView event) {
     List<String> categories = new ArrayList<>();
     for (int wish = random.chance(50) ? 0 : random.between(1, 3); wish > 0; wish--) {
       categories.add(random.chance(4) ? "unknown" : oneOfCategories(event));

@@ -4,9 +4,11 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.EndToken;
 import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
+import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.RoomCommand.Enter;
 import io.seatkeeper.core.command.RoomCommand.LetIn;
 import io.seatkeeper.core.command.TokenLease;
@@ -16,6 +18,7 @@ import io.seatkeeper.core.outcome.Outcome.Entered;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
+import java.util.function.UnaryOperator;
 
 /**
  * Converts the deadlines in commands and responses to another shard's log time by adding an offset
@@ -32,6 +35,7 @@ public final class TimeShift {
       case HoldObjects hold ->
           new HoldObjects(shift(hold.lease(), millis), hold.selections(), hold.access());
       case HoldBestAvailable best -> withLease(best, shift(best.lease(), millis));
+      case StartPurchase start -> mapParts(start, part -> shift(part, millis));
       case EndToken end -> new EndToken(shift(end.lease(), millis));
       case Command.SetTokenDeadline set -> new Command.SetTokenDeadline(shift(set.lease(), millis));
       case Enter enter -> withLease(enter, shift(enter.lease(), millis));
@@ -95,5 +99,17 @@ public final class TimeShift {
   private static TokenLease shift(TokenLease lease, long millis) {
     return new TokenLease(
         lease.token(), lease.workspace(), lease.deadlineLogMillis() + millis, lease.buyer());
+  }
+
+  /**
+   * Rewrites the hold and the order of a purchase. If the hold becomes something else, so does the
+   * purchase.
+   */
+  public static Command mapParts(StartPurchase start, UnaryOperator<Command> rewrite) {
+    Command first = rewrite.apply(start.hold());
+    return first instanceof HoldCommand hold
+            && rewrite.apply(start.open()) instanceof OpenOrder open
+        ? new StartPurchase(hold, open, start.ticketType())
+        : first;
   }
 }

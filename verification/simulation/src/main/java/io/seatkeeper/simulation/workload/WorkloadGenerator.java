@@ -64,7 +64,8 @@ public final class WorkloadGenerator {
     int objects = random.chance(70) ? random.between(4, 40) : random.between(40, 80);
     this.eventCommandGenerator = new EventCommandGenerator(random, context, clock, objects);
     this.saleCommandGenerator = new SaleCommandGenerator(random, context, clock);
-    this.orderCommandGenerator = new OrderCommandGenerator(random, context, clock);
+    this.orderCommandGenerator =
+        new OrderCommandGenerator(random, context, clock, saleCommandGenerator);
     this.waitingRoomCommandGenerator =
         new WaitingRoomCommandGenerator(random, context, clock, saleCommandGenerator);
     this.placements = new ShardPlacementCommandGenerator(random, context);
@@ -86,7 +87,8 @@ public final class WorkloadGenerator {
     this.keys = new IdempotencyKeyGenerator(random);
     this.eventCommandGenerator = new EventCommandGenerator(random, context, time, objects);
     this.saleCommandGenerator = new SaleCommandGenerator(random, context, time);
-    this.orderCommandGenerator = new OrderCommandGenerator(random, context, time);
+    this.orderCommandGenerator =
+        new OrderCommandGenerator(random, context, time, saleCommandGenerator);
     this.waitingRoomCommandGenerator =
         new WaitingRoomCommandGenerator(random, context, time, saleCommandGenerator);
     this.placements = new ShardPlacementCommandGenerator(random, context);

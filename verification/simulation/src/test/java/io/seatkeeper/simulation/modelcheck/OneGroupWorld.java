@@ -13,6 +13,7 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.command.RoomCommand.Enter;
@@ -108,6 +109,7 @@ final class OneGroupWorld {
       case HoldObjects hold ->
           new HoldObjects(signed(hold.lease()), hold.selections(), hold.access());
       case HoldBestAvailable best -> TimeShift.withLease(best, signed(best.lease()));
+      case StartPurchase start -> TimeShift.mapParts(start, this::inOneGroup);
       case EndToken end -> new EndToken(signed(end.lease()));
       case Enter enter -> TimeShift.withLease(enter, signed(enter.lease()));
       case LetIn guest -> new LetIn(guest.event(), signed(guest.lease()));

@@ -1,0 +1,40 @@
+package io.seatkeeper.core.engine;
+
+import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Selection;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A hold that has passed its checks, and will be applied just before its order. */
+record PendingHold(List<Selection> selections, ChannelAccess access) {
+  static final PendingHold NONE = new PendingHold(List.of(), ChannelAccess.GENERAL);
+
+  boolean isNone() {
+    return selections.isEmpty();
+  }
+
+  List<OrderItem> toItems(String ticketType) {
+    List<OrderItem> items = new ArrayList<>();
+    for (Selection selection : selections) {
+      for (int at = 0; at < selection.size(); at++) {
+        items.add(
+            new OrderItem(
+                selection.event(), selection.object(at), selection.quantity(at), ticketType));
+      }
+    }
+    return items;
+  }
+
+  /** The quantity that it takes of an item's object. */
+  int quantityOf(OrderItem item) {
+    for (Selection selection : selections) {
+      for (int at = 0; selection.event() == item.event() && at < selection.size(); at++) {
+        if (selection.object(at) == item.object()) {
+          return selection.quantity(at);
+        }
+      }
+    }
+    return 0;
+  }
+}
