@@ -64,12 +64,13 @@ final class FeatureGraph {
       Duration handover) {
     // The inventory layer.
     SalesRulesFeature salesRules = register(new SalesRulesFeature(context));
-    register(
-        new SeatsFeature(
-            context,
-            salesRules.codeValidator(),
-            salesRules.saleRequests(),
-            salesRules.onlineSale()));
+    SeatsFeature seats =
+        register(
+            new SeatsFeature(
+                context,
+                salesRules.codeValidator(),
+                salesRules.saleRequests(),
+                salesRules.onlineSale()));
     ChartsFeature charts = register(new ChartsFeature(context));
     details =
         register(
@@ -89,7 +90,13 @@ final class FeatureGraph {
 
     // The shop layer.
     OrdersFeature orders =
-        register(new OrdersFeature(context, salesRules.codeValidator(), details.eventDetails()));
+        register(
+            new OrdersFeature(
+                context,
+                salesRules.codeValidator(),
+                details.eventDetails(),
+                seats.holds(),
+                seats.tokens()));
     register(new BasketsFeature(context, orders.orders(), orders.operations(), orders.opener()));
     ReceiptsFeature receipts =
         register(

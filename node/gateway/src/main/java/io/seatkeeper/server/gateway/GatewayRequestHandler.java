@@ -134,7 +134,7 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
         loop,
         adaptiveAdmission,
         writer,
-        nanos -> metricRegistry.recordResponse(NO_ROUTE, "POST", UNAVAILABLE, nanos));
+        (_, nanos) -> metricRegistry.recordResponse(NO_ROUTE, "POST", UNAVAILABLE, nanos));
   }
 
   @Override

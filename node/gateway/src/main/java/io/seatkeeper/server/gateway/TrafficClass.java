@@ -19,7 +19,8 @@ enum TrafficClass {
   FEEDS;
 
   private static final Pattern FEED = Pattern.compile("/v1/events/[^/]+/changes");
-  private static final Pattern BEGINNING = Pattern.compile("/v1/(?:events/[^/]+/)?holds");
+  private static final Pattern BEGINNING =
+      Pattern.compile("/v1/(?:events/[^/]+/)?(?:holds|purchases)");
 
   private static final Pattern JOIN = Pattern.compile("/v1/events/[^/]+/line");
 

@@ -90,8 +90,8 @@ final class AdmissionController {
         loop,
         adaptive,
         writer,
-        nanos -> {
-          metricRegistry.recordResponse(AdmissionQueue.HOLD_TOKENS, "POST", UNAVAILABLE, nanos);
+        (route, nanos) -> {
+          metricRegistry.recordResponse(route, "POST", UNAVAILABLE, nanos);
           metricRegistry.recordThrottled("");
         });
   }

@@ -15,7 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongConsumer;
+import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * loop.
  */
 public final class AdmissionQueue {
-  public static final String HOLD_TOKENS = "/v1/hold-tokens";
+  private static final String HOLD_TOKENS = "/v1/hold-tokens";
+  private static final String PURCHASES = "/purchases";
   private static final String HOLDS = "/holds";
 
   /** The name of Vert.x's own channel handler, in front of which requests wait. */
@@ -52,12 +53,12 @@ public final class AdmissionQueue {
   private final EventLoopMailbox loop;
   private final AdaptiveAdmission admission;
   private final ResponseWriter writer;
-  private final LongConsumer onRejected;
+  private final ObjLongConsumer<String> onRejected;
 
   /** Hold requests. They run after the finishing purchases that arrived in the same round. */
   private final Queue<ChannelHandlerContext> holdRequests = new ArrayDeque<>();
 
-  private final Deque<ChannelHandlerContext> tokenRequests = new ArrayDeque<>();
+  private final Deque<ChannelHandlerContext> firstRequests = new ArrayDeque<>();
   private boolean drainScheduled;
 
   /** The time that may still be spent on rejections. */
@@ -69,13 +70,13 @@ public final class AdmissionQueue {
    * Creates an event loop's queue; returns null if a fixed rate is configured.
    *
    * @param admission null if a fixed rate is configured
-   * @param turnedAway receives each rejected request's wait in nanoseconds
+   * @param turnedAway receives each rejected request's route, and its wait in nanoseconds
    */
   public static @Nullable AdmissionQueue createUnlessFixedRate(
       EventLoopMailbox loop,
       @Nullable AdaptiveAdmission admission,
       ResponseWriter writer,
-      LongConsumer turnedAway) {
+      ObjLongConsumer<String> turnedAway) {
     return admission == null ? null : new AdmissionQueue(loop, admission, writer, turnedAway);
   }
 
@@ -83,7 +84,7 @@ public final class AdmissionQueue {
       EventLoopMailbox loop,
       AdaptiveAdmission admission,
       ResponseWriter writer,
-      LongConsumer onRejected) {
+      ObjLongConsumer<String> onRejected) {
     this.loop = loop;
     this.admission = admission;
     this.writer = writer;
@@ -99,12 +100,13 @@ public final class AdmissionQueue {
     if (!request.method().equals(HttpMethod.POST)) {
       return false;
     }
-    return (isTokenRequest(request) || request.uri().endsWith(HOLDS))
-        && (!holdRequests.isEmpty() || !tokenRequests.isEmpty() || isCrowded());
+    return (isFirstRequest(request) || request.uri().endsWith(HOLDS))
+        && (!holdRequests.isEmpty() || !firstRequests.isEmpty() || isCrowded());
   }
 
-  private static boolean isTokenRequest(HttpRequest request) {
-    return request.uri().equals(HOLD_TOKENS);
+  /** Whether a POST can be the first request of a purchase. */
+  public static boolean isFirstRequest(HttpRequest request) {
+    return request.uri().equals(HOLD_TOKENS) || request.uri().endsWith(PURCHASES);
   }
 
   private boolean isCrowded() {
@@ -129,7 +131,7 @@ public final class AdmissionQueue {
       moved = rejectNewest() || letIn;
       nowNanos = EventLoopMailbox.nanos();
     }
-    drainScheduled = !holdRequests.isEmpty() || !tokenRequests.isEmpty();
+    drainScheduled = !holdRequests.isEmpty() || !firstRequests.isEmpty();
     if (drainScheduled) {
       // Scheduled even without a pause, so that new input is read first.
       var _ =
@@ -152,9 +154,9 @@ public final class AdmissionQueue {
     for (int more = 2; more > 0 && !holdRequests.isEmpty(); more--) {
       admit(holdRequests.remove(), nowNanos);
     }
-    if (!tokenRequests.isEmpty() && admission.hasFreeSlot(nowNanos)) {
+    if (!firstRequests.isEmpty() && admission.hasFreeSlot(nowNanos)) {
       moved = true;
-      admit(tokenRequests.remove(), nowNanos);
+      admit(firstRequests.remove(), nowNanos);
     }
     return moved;
   }
@@ -164,18 +166,18 @@ public final class AdmissionQueue {
     if (savedNanos <= 0 || !isBacklogged(nowNanos)) {
       return false;
     }
-    reject(tokenRequests.removeLast(), nowNanos);
+    reject(firstRequests.removeLast(), nowNanos);
     savedNanos -= EventLoopMailbox.nanos() - nowNanos;
     return true;
   }
 
   private boolean isBacklogged(long nowNanos) {
-    while (!tokenRequests.isEmpty() && caller(tokenRequests.element()).waiting.isEmpty()) {
+    while (!firstRequests.isEmpty() && caller(firstRequests.element()).waiting.isEmpty()) {
       // The client has disconnected.
-      tokenRequests.remove();
+      firstRequests.remove();
     }
-    return !tokenRequests.isEmpty()
-        && nowNanos - caller(tokenRequests.element()).sinceNanos > MAX_WAIT_NANOS;
+    return !firstRequests.isEmpty()
+        && nowNanos - caller(firstRequests.element()).sinceNanos > MAX_WAIT_NANOS;
   }
 
   private static Caller caller(ChannelHandlerContext context) {
@@ -198,7 +200,9 @@ public final class AdmissionQueue {
     }
     caller.waiting.forEach(ReferenceCountUtil::release);
     caller.waiting.clear();
-    onRejected.accept(nowNanos - caller.sinceNanos);
+    onRejected.accept(
+        request.uri().equals(HOLD_TOKENS) ? HOLD_TOKENS : "/v1/events/{event}" + PURCHASES,
+        nowNanos - caller.sinceNanos);
     var _ =
         context.writeAndFlush(
             writer.overloadResponse(request, admission.recordQueueRejection(nowNanos)));
@@ -218,7 +222,7 @@ public final class AdmissionQueue {
       } else if (message instanceof HttpRequest request && mustWait(request)) {
         sinceNanos = EventLoopMailbox.nanos();
         waiting.add(message);
-        (isTokenRequest(request) ? tokenRequests : holdRequests).add(context);
+        (isFirstRequest(request) ? firstRequests : holdRequests).add(context);
         scheduleDrain(context.channel());
       } else {
         forward(context, message);

@@ -49,9 +49,8 @@ final class BuyerRateLimiter {
    * @return null when it may pass
    */
   @Nullable Excess tryAcquire(ClientConnection from, boolean makesToken, long nowNanos) {
-    boolean modest = true;
+    boolean modest = isModest(from, nowNanos);
     if (connections != null) {
-      modest = from.isExclusive() && connections.hasHalfBurstLeft(from, nowNanos);
       long nanos = from.isExclusive() ? connections.tryAcquire(from, nowNanos) : 0;
       if (nanos > 0) {
         return new Excess("your connection", nanos, true);
@@ -63,6 +62,18 @@ final class BuyerRateLimiter {
       nanos = tokens.tryAcquire(address, nowNanos, modest);
     }
     return nanos == 0 ? null : new Excess("your address", nanos, false);
+  }
+
+  /** Counts a hold token that a request turned out to need; null if it may be issued. */
+  @Nullable Excess tryAcquireToken(ClientConnection from, long nowNanos) {
+    long nanos =
+        tokens == null ? 0 : tokens.tryAcquire(from.network(), nowNanos, isModest(from, nowNanos));
+    return nanos == 0 ? null : new Excess("your address", nanos, false);
+  }
+
+  private boolean isModest(ClientConnection from, long nowNanos) {
+    return connections == null
+        || (from.isExclusive() && connections.hasHalfBurstLeft(from, nowNanos));
   }
 
   /**

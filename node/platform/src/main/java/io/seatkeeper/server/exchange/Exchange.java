@@ -177,6 +177,11 @@ public final class Exchange {
     return pipeline.verifyHoldToken(this, text);
   }
 
+  /** Applies the rate limits on issuing and using a hold token to a request that does both. */
+  public void countNewToken(HoldToken token) {
+    pipeline.countNewToken(this, token);
+  }
+
   /** The idempotency key; empty when there is none. */
   public String idempotencyKey() {
     return idempotencyKey;

@@ -86,6 +86,18 @@ final class RateLimiter {
     }
   }
 
+  /** Counts a hold token that is issued and used by one request. */
+  void enforceNewToken(Exchange exchange, HoldToken token, Credential credential) {
+    if (!credential.secret() && credential.mode() == Mode.LIVE) {
+      ClientConnection from = proxies.clientConnection(exchange.request());
+      Excess excess = from == null ? null : live.tryAcquireToken(from, time.nanos());
+      if (excess != null) {
+        throw tooManyRequests(exchange, excess);
+      }
+    }
+    enforce(exchange, token, credential);
+  }
+
   /** Secret keys are exempt even on routes that ignore credentials. */
   private boolean hasSecretKey(HttpServerRequest request) {
     String key = RequestValidator.apiKeyOrNull(request);

@@ -275,6 +275,10 @@ public final class RequestPipeline implements RequestListener {
     return token;
   }
 
+  void countNewToken(Exchange exchange, HoldToken token) {
+    rateLimiter.enforceNewToken(exchange, token, exchange.credential());
+  }
+
   private void readBody(Exchange exchange, Route route) {
     exchange.setIdempotencyKey(RequestValidator.idempotencyKey(route, exchange.request()));
     RequestValidator.checkBodyHeaders(route, exchange.request());

@@ -58,7 +58,7 @@ final class ConnectionThrottle {
     if (request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD)) {
       return !RequestPipeline.isMonitoringPath(uri);
     }
-    return uri.endsWith("/line") || (pacesHoldTokens && uri.equals(AdmissionQueue.HOLD_TOKENS));
+    return uri.endsWith("/line") || (pacesHoldTokens && AdmissionQueue.isFirstRequest(request));
   }
 
   private boolean tryAcquire(EventExecutor loop) {

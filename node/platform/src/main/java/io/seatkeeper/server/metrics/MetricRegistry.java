@@ -142,9 +142,7 @@ public final class MetricRegistry implements AutoCloseable {
     if (outcome instanceof Refused) {
       commandRates.recordRejection();
     } else {
-      commandRates.recordCommit(
-          command instanceof Command.HoldObjects || command instanceof Command.HoldBestAvailable,
-          nanos);
+      commandRates.recordCommit(Command.holdOf(command) != null, nanos);
     }
     countCommand(
         shard,

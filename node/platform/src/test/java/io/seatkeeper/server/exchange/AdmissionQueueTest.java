@@ -84,7 +84,7 @@ class AdmissionQueueTest {
     loop = new EventLoopMailbox(vertx.getOrCreateContext());
     ResponseWriter writer = new ResponseWriter(AllowedOrigins.ALL);
     AdmissionQueue admissionQueue =
-        new AdmissionQueue(loop, admission, writer, _ -> turnedAway.incrementAndGet());
+        new AdmissionQueue(loop, admission, writer, (_, _) -> turnedAway.incrementAndGet());
     port =
         vertx
             .createHttpServer()

@@ -86,6 +86,7 @@ class BuyerRateLimiterTest {
     }
 
     assertThat(made).isEqualTo(40);
+    assertThat(few.tryAcquireToken(from(GATEWAY, 1), 0)).isNotNull();
     assertThat(few.tryAcquire(from(GATEWAY, 1), false, 0)).isNull();
     assertThat(few.tryAcquire(from(ELSEWHERE, 1), true, 0)).isNull();
   }

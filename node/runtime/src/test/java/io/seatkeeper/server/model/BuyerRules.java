@@ -49,6 +49,14 @@ final class BuyerRules {
 
   /** Pays as the buyer, and returns whether the checkout's rules allowed it. */
   static boolean pay(Run run, Order order, JsonObject body) {
+    if (order.is(Stage.OPEN) && !order.mail.isEmpty() && run.random.nextBoolean()) {
+      JsonObject buyer = JsonObject.of("name", "Buyer", "mail", order.mail);
+      if (needsAnswer(run, order)) {
+        buyer.put("answers", JsonObject.of("age", "yes"));
+        order.answered = true;
+      }
+      body.put("buyer", buyer);
+    }
     String expected = order.is(Stage.OPEN) ? rejection(run, order) : "";
     boolean paid =
         run.changeUnless(

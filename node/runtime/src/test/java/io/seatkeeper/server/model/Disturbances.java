@@ -19,7 +19,7 @@ final class Disturbances {
   /** Steps of a purchase: their replay shows the order or the hold as it is now. */
   private static final Pattern SHOWS_CURRENT_STATE =
       Pattern.compile(
-          "POST /v1/(baskets|events(/\\{event}/(holds|orders"
+          "POST /v1/(baskets|events(/\\{event}/(holds|purchases|orders"
               + "(/\\{order}/(confirmation|failure|voiding|payments?))?))?)|PUT .*/buyer");
 
   private Disturbances() {}

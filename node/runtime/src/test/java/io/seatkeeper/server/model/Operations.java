@@ -28,7 +28,9 @@ final class Operations {
           new Operation("lose link", 0.5, Transfers::loseLink),
           new Operation("erase friend", 0.3, Transfers::erase),
           new Operation("scan", 0.8, Door::scan),
-          new Operation("conditions", 2, SaleConditions::toggle));
+          new Operation("conditions", 2, SaleConditions::toggle),
+          new Operation("purchase scarce", 3, ScarceSales::purchase),
+          new Operation("purchase", 2, Sales::purchase));
 
   private static final List<Operation> OTHERS =
       List.of(

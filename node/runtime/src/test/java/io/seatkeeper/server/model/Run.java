@@ -218,7 +218,8 @@ final class Run {
   private Sent attempt(String key, String route, @Nullable Object body, String... arguments) {
     String[] parts = route.split(" ", 2);
     String path = parts[1].replaceAll("\\{\\w+}", "%s").formatted((Object[]) arguments);
-    Map<String, String> headers = new HashMap<>(Map.of("Idempotency-Key", unique("key")));
+    Map<String, String> headers =
+        new HashMap<>(Map.of("Idempotency-Key", unique("idempotency-key-of-run")));
     if (body instanceof String) {
       headers.put("Content-Type", "text/csv");
     }

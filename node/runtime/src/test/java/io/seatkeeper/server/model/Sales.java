@@ -17,6 +17,8 @@ import java.util.Optional;
 final class Sales {
   private static final String SEATSIO = "/seatsio/events/{event}";
 
+  static final String PURCHASE = "POST " + EVENT + "/purchases";
+
   private Sales() {}
 
   /** An order of one to three seats, for one date or for two. */
@@ -35,6 +37,27 @@ final class Sales {
               opened(
                   run, run.change(key, "POST " + EVENT + "/orders", body, event.key), token, seats);
             });
+  }
+
+  /** Holds and orders in one request, with or without a token. */
+  static void purchase(Run run) {
+    run.eventOnSale()
+        .ifPresent(
+            event -> {
+              List<Ticket> seats = run.ledger.free(event, 1 + run.random.nextInt(2));
+              String key = run.random.nextBoolean() ? event.workspace.browser() : run.seller(event);
+              JsonObject body = purchaseOf(seats.stream().map(Ticket::label).toList());
+              if (run.random.nextInt(4) == 0) {
+                body.put("holdToken", token(run, key));
+              }
+              JsonObject started = run.change(key, PURCHASE, body, event.key);
+              opened(run, started.getJsonObject("order"), started.getString("holdToken"), seats);
+            });
+  }
+
+  private static JsonObject purchaseOf(List<String> labels) {
+    return JsonObject.of(
+        "items", labels.stream().map(label -> JsonObject.of("label", label)).toList());
   }
 
   /** A basket with a seat of each of several events of a workspace. */
@@ -200,7 +223,8 @@ final class Sales {
         .ifPresent(
             label -> {
               JsonObject seat = JsonObject.of("objects", List.of(label));
-              switch (run.random.nextInt(3)) {
+              switch (run.random.nextInt(4)) {
+                case 3 -> run.refused(owner, PURCHASE, purchaseOf(List.of(label)), event.key);
                 case 0 -> run.refused(owner, "POST " + EVENT + "/bookings", seat, event.key);
                 case 1 -> run.refused(owner, "POST " + SEATSIO + "/actions/book", seat, event.key);
                 default ->

@@ -21,6 +21,19 @@ final class ScarceSales {
 
   /** The places stay in the basket until a later step orders them, or their time is over. */
   static void hold(Run run) {
+    pickPlaces(run).ifPresent(cart -> hold(run, cart.event(), cart.labels()));
+  }
+
+  /** Holds and orders them in one request. */
+  static void purchase(Run run) {
+    pickPlaces(run)
+        .ifPresent(
+            cart ->
+                order(run, cart, "OBJECT_NOT_FREE|AREA_FULL|TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)"));
+  }
+
+  /** A cart without a token. */
+  private static Optional<Cart> pickPlaces(Run run) {
     Event event = run.popular();
     List<String> left = new ArrayList<>(Fixture.SCARCE);
     run.ledger.taken(event).forEach(left::remove);
@@ -29,11 +42,15 @@ final class ScarceSales {
         .filter(ticket -> ticket.offered && ticket.event() == event)
         .forEach(ticket -> left.add(ticket.label()));
     if (left.isEmpty() || event.cancelled || event.isPaused()) {
-      return;
+      return Optional.empty();
     }
     Collections.shuffle(left, run.random);
     List<String> labels =
         List.copyOf(left.subList(0, Math.min(left.size(), 1 + run.random.nextInt(2))));
+    return Optional.of(new Cart(event, "", labels));
+  }
+
+  private static void hold(Run run, Event event, List<String> labels) {
     String token = Sales.token(run, event.workspace.browser());
     List<JsonObject> objects =
         labels.stream()
@@ -101,15 +118,20 @@ final class ScarceSales {
       Run run, Cart cart, List<JsonObject> items, String tolerated) {
     Event event = cart.event();
     boolean coded = event.hasCode && run.random.nextBoolean();
-    JsonObject body = JsonObject.of("holdToken", cart.token(), "items", items);
+    boolean atomic = cart.token().isEmpty();
+    JsonObject body =
+        atomic
+            ? JsonObject.of("items", items)
+            : JsonObject.of("holdToken", cart.token(), "items", items);
     return run.changeUnless(
             tolerated,
             event.workspace.browser(),
-            "POST " + EVENT + "/orders",
+            atomic ? Sales.PURCHASE : "POST " + EVENT + "/orders",
             coded ? body.put("code", "FRIENDS") : body,
             event.key)
         .map(
-            shown -> {
+            response -> {
+              JsonObject shown = atomic ? response.getJsonObject("order") : response;
               List<Ticket> tickets = tickets(run, event, shown, coded);
               Fault.require(
                   "a ticket keeps the requested type if that pays for its seller",
@@ -120,7 +142,8 @@ final class ScarceSales {
                               .mapToInt(item -> item.getInteger("quantity"))
                               .sum(),
                   shown);
-              return Sales.opened(run, shown, cart.token(), tickets);
+              return Sales.opened(
+                  run, shown, response.getString("holdToken", cart.token()), tickets);
             });
   }
 

@@ -4,6 +4,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestWebhook;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,6 +88,11 @@ final class OrderSampleRequests {
         """
             .formatted(server.token(), "%s");
     taker.take("POST", "/v1/events/shop/orders", held(body));
+    TestShop.open(server, "direct");
+    taker.take(
+        "POST",
+        "/v1/events/direct/purchases",
+        "{\"items\":[{\"label\":\"Stalls-A-1\",\"ticketType\":\"child\"}]}");
     Opened open = open();
     taker.take("GET", open.path + "?key=" + open.key, null);
     taker.take("GET", open.path.replace("/events/shop", ""), null);

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.inventory.context;
 
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.TokenLease;
@@ -21,18 +21,13 @@ final class AbandonedHolds {
    * to the shard if it knows the token or the request.
    */
   static CancellationCheck cancellationCheck(Exchange exchange, Shard shard, Request request) {
-    TokenLease lease =
-        switch (request.command()) {
-          case HoldObjects hold -> hold.lease();
-          case HoldBestAvailable best -> best.lease();
-          default -> null;
-        };
-    return lease == null
+    HoldCommand hold = Command.holdOf(request.command());
+    return hold == null
         ? CancellationCheck.ALWAYS
         : () ->
             !exchange.progress().isDisconnected()
-                && (shard.minLogMillis() < lease.deadlineLogMillis()
-                    || isKnownToShard(shard, lease, request.key()));
+                && (shard.minLogMillis() < hold.lease().deadlineLogMillis()
+                    || isKnownToShard(shard, hold.lease(), request.key()));
   }
 
   private static boolean isKnownToShard(Shard shard, TokenLease lease, @Nullable RequestKey key) {

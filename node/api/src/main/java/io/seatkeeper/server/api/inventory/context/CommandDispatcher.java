@@ -2,9 +2,11 @@ package io.seatkeeper.server.api.inventory.context;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.OutcomeUnknownException;
 import io.seatkeeper.replication.Reply;
@@ -200,12 +202,12 @@ public final class CommandDispatcher {
    * @throws ProblemException if it is rejected, or gets no reply
    */
   public Reply submit(Shard shard, Request request) throws InterruptedException {
-    return submit(shard, List.of(), request);
+    return submit(shard, List.of(), request, CancellationCheck.ALWAYS);
   }
 
   /** The same for an event's shard. A rejection evicts the event if its cache entry is stale. */
   public Reply submit(EventMetadata event, Request request) throws InterruptedException {
-    return submit(event.shard(), List.of(event), request);
+    return submit(event.shard(), List.of(event), request, CancellationCheck.ALWAYS);
   }
 
   /** Submits within {@link #retryWhileMoving}, looking the event up for each attempt. */
@@ -218,9 +220,38 @@ public final class CommandDispatcher {
         });
   }
 
-  private Reply submit(Shard shard, List<EventMetadata> targets, Request request)
+  /** The blocking form of {@link #submitAsync}. The reply may be a rejection. */
+  public Reply submitSale(
+      Exchange exchange,
+      EventMetadata event,
+      RequestKey key,
+      Function<EventMetadata, Command> command)
       throws InterruptedException {
-    Reply reply = submitForReply(shard, request);
+    Attempt<Reply> attempt =
+        () -> {
+          EventMetadata current = events.findForChange(WorkspaceScope.of(event), event.key(), key);
+          Shard shard = current.shard();
+          Request request = new Request(command.apply(current), key);
+          noteShard(exchange, shard);
+          return submit(
+              shard,
+              List.of(current),
+              request,
+              AbandonedHolds.cancellationCheck(exchange, shard, request));
+        };
+    Reply reply = null;
+    try {
+      reply = allowRejection(() -> retryWhileMoving(attempt));
+      return reply;
+    } finally {
+      metrics.countSaleAttempt(event, reply);
+    }
+  }
+
+  private Reply submit(
+      Shard shard, List<EventMetadata> targets, Request request, CancellationCheck check)
+      throws InterruptedException {
+    Reply reply = submitForReply(shard, request, check);
     if (reply.outcome() instanceof Refused refused) {
       throw new RejectedException(handleRejection(refused, targets), shard, reply);
     }
@@ -252,7 +283,8 @@ public final class CommandDispatcher {
     }
   }
 
-  private Reply submitForReply(Shard shard, Request wanted) throws InterruptedException {
+  private Reply submitForReply(Shard shard, Request wanted, CancellationCheck check)
+      throws InterruptedException {
     Request named = wanted.by().isEmpty() ? wanted.withCaller(CurrentApiKey.name()) : wanted;
     Request request = commandVersionGuard.adaptToShard(shard, named);
     for (BeforeCommand listener : listeners) {
@@ -274,7 +306,7 @@ public final class CommandDispatcher {
     }
     long sentNanos = time.nanos();
     try {
-      Reply reply = shard.submit(request, CurrentTrace.get()).get();
+      Reply reply = shard.submit(request, CurrentTrace.get(), check).get();
       metrics.recordOutcome(shard, request, reply, null, sentNanos);
       return reply;
     } catch (ExecutionException e) {

@@ -2,8 +2,6 @@ package io.seatkeeper.server.api.inventory.context;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.Reply;
@@ -17,14 +15,16 @@ import org.jspecify.annotations.Nullable;
 record CommandMetrics(MetricRegistry metricRegistry, TimeSource time) {
 
   void countSaleAttempt(List<EventMetadata> events, Command command, @Nullable Reply reply) {
-    if (command instanceof HoldObjects
-        || command instanceof HoldBestAvailable
-        || command instanceof BookObjects) {
-      boolean refused = reply == null || reply.outcome() instanceof Refused;
+    if (Command.holdOf(command) != null || command instanceof BookObjects) {
       for (int index = 0; index < events.size(); index++) {
-        metricRegistry.recordAttempt(events.get(index).number(), refused);
+        countSaleAttempt(events.get(index), reply);
       }
     }
+  }
+
+  void countSaleAttempt(EventMetadata event, @Nullable Reply reply) {
+    metricRegistry.recordAttempt(
+        event.number(), reply == null || reply.outcome() instanceof Refused);
   }
 
   void recordOutcome(

@@ -86,8 +86,7 @@ public final class CommandVersionGuard {
 
   private static ChannelAccess channelAccessOf(Command command) {
     return switch (command) {
-      case HoldObjects hold -> hold.access();
-      case HoldBestAvailable hold -> hold.access();
+      case Command.HoldCommand hold -> hold.access();
       case BookObjects book -> book.access();
       default -> ChannelAccess.GENERAL;
     };

@@ -122,6 +122,24 @@ public final class SaleRequest {
         .submitAsync(exchange, events, shard -> new Request(command.apply(shard), key), response);
   }
 
+  /** Runs the stages on this thread. Not for event loops. */
+  public SaleRequest runStages() {
+    for (Stage stage = stages.poll(); stage != null; stage = stages.poll()) {
+      Runnable blocking = stage.run(this);
+      if (blocking != null) {
+        blocking.run();
+      }
+    }
+    return this;
+  }
+
+  /**
+   * Submits a command after {@link #runStages}; the reply may be a rejection. Not for event loops.
+   */
+  public Reply submitAndWait(Function<EventMetadata, Command> command) throws InterruptedException {
+    return support.dispatcher().submitSale(exchange, events.getFirst(), key, command);
+  }
+
   private @Nullable Runnable findEvents(List<String> eventKeys) {
     EventDirectory directory = support.events();
     WorkspaceScope scope = WorkspaceScope.of(exchange);

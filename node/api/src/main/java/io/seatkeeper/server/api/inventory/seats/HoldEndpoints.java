@@ -6,18 +6,10 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
-import io.seatkeeper.core.command.ChannelAccess;
-import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.HoldBestAvailable;
-import io.seatkeeper.core.command.Command.HoldObjects;
-import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.RequestedObjects;
-import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
-import io.seatkeeper.server.api.inventory.salesrules.IdempotencyCacheHeadroom;
-import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.inventory.seats.SeatRequests.BestAvailable;
@@ -33,15 +25,10 @@ import java.util.List;
 /** Endpoints that hold specific objects or the best available. */
 public final class HoldEndpoints {
 
-  private final SaleRequestSupport sale;
-  private final OnlineSaleGate gate;
-  private final TokenLeaseConverter leases;
-  private final IdempotencyCacheHeadroom headroom = new IdempotencyCacheHeadroom();
+  private final HoldRequests holds;
 
-  public HoldEndpoints(SaleRequestSupport sale, OnlineSaleGate gate, TokenLeaseConverter leases) {
-    this.sale = sale;
-    this.gate = gate;
-    this.leases = leases;
+  HoldEndpoints(HoldRequests holds) {
+    this.holds = holds;
   }
 
   public List<Route> routes() {
@@ -93,51 +80,21 @@ public final class HoldEndpoints {
       HoldToken token,
       RequestedObjects requested,
       SaleRequest.ChannelFields body) {
-    SaleRequest request = sale.begin(exchange, requested, token);
+    requested.checkCount();
+    SaleRequest request = holds.begin(exchange, requested.eventKeys(), token, body);
     request
-        .addStage(gate::requireOpen)
-        .resolveChannels(body)
-        .addStage(headroom::requireHeadroom)
         .resolveLabels(requested)
         .submit(
-            shard ->
-                new HoldObjects(
-                    leases.toLease(shard, token), request.selections(), request.access()),
+            shard -> holds.toCommand(shard, request, token, request.selections()),
             reply -> heldResponse(token, request.events(), requested.multiEvent(), reply));
   }
 
   private void holdBestAvailable(
       Exchange exchange, HoldToken token, BestAvailable best, SaleRequest.ChannelFields body) {
-    SaleRequest request = sale.begin(exchange, List.of(exchange.param("event")), token);
-    request
-        .addStage(gate::requireOpen)
-        .resolveChannels(body)
-        .addStage(headroom::requireHeadroom)
-        .submit(
-            shard ->
-                bestAvailableCommand(
-                    leases.toLease(shard, token),
-                    request.events().getFirst(),
-                    best,
-                    request.access()),
-            reply -> heldResponse(token, request.events(), false, reply));
-  }
-
-  private static Command bestAvailableCommand(
-      TokenLease lease, EventMetadata event, BestAvailable best, ChannelAccess access) {
-    List<String> fallbacks = best.fallbacks() == null ? List.of() : best.fallbacks();
-    return new HoldBestAvailable(
-        lease,
-        event.number(),
-        best.count(),
-        best.categories() == null ? List.of() : best.categories(),
-        best.section(),
-        best.zone(),
-        Boolean.TRUE.equals(best.accessible()),
-        fallbacks.contains("scattered"),
-        fallbacks.contains("acrossSections"),
-        fallbacks.contains("area"),
-        access);
+    SaleRequest request = holds.begin(exchange, List.of(exchange.param("event")), token, body);
+    request.submit(
+        shard -> holds.toCommand(shard, request, token, best),
+        reply -> heldResponse(token, request.events(), false, reply));
   }
 
   private static ApiResponse heldResponse(

@@ -18,7 +18,6 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState.EventHold;
-import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.HeldObject;
@@ -32,7 +31,6 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Step;
 import io.seatkeeper.server.problem.Problem;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,27 +38,25 @@ import java.util.Set;
 
 /** Endpoints that create, read and end hold tokens. */
 public final class HoldTokenEndpoints {
-  private static final long HOLD_MILLIS = 900_000;
   private static final String OF_EVENT = "/v1/events/{event}/hold-tokens/{holdToken}";
 
   private final ShardRouter shards;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
   private final TokenLeaseConverter tokenLeaseConverter;
-  private final boolean signedBuyers;
-  private final SecureRandom random = new SecureRandom();
+  private final HoldTokenIssuer issuer;
 
   public HoldTokenEndpoints(
       ShardRouter shards,
       EventDirectory events,
       CommandDispatcher dispatcher,
       TokenLeaseConverter tokenLeaseConverter,
-      boolean signedBuyers) {
+      HoldTokenIssuer issuer) {
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
     this.tokenLeaseConverter = tokenLeaseConverter;
-    this.signedBuyers = signedBuyers;
+    this.issuer = issuer;
   }
 
   public List<Route> routes() {
@@ -105,22 +101,9 @@ public final class HoldTokenEndpoints {
   }
 
   private void create(Exchange exchange) {
-    exchange.credential().tokens().rejectQueuePageKey();
-    SeatRequests.NewHoldToken body = exchange.body(SeatRequests.NewHoldToken.class);
-    if (signedBuyers) {
-      PublicKeyRestrictions.requireSignature(
-          exchange.credential(), exchange.credential().mode(), body.buyerSignature());
-    }
-    String buyer =
-        PublicKeyRestrictions.verifyBuyer(
-            exchange.credential(), body.buyer(), body.buyerSignature());
-    long holdMillis = body.holdMillis() == null ? HOLD_MILLIS : body.holdMillis();
-    if (holdMillis > PublicKeyRestrictions.MAX_HOLD_MILLIS && !exchange.credential().secret()) {
-      throw PublicKeyRestrictions.holdTooLong();
-    }
     HoldToken token =
-        tokenLeaseConverter.issue(exchange.credential().tokens(), random, holdMillis, buyer);
-    exchange.respond(ApiResponse.json(201, new NewToken(token.text(), holdMillis)));
+        issuer.issue(exchange.credential(), exchange.body(SeatRequests.NewHoldToken.class));
+    exchange.respond(ApiResponse.json(201, new NewToken(token.text(), token.holdMillis())));
   }
 
   private ApiResponse read(Exchange exchange) {

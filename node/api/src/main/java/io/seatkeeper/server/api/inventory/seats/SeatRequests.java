@@ -14,10 +14,19 @@ import org.jspecify.annotations.Nullable;
 /** Request bodies for holding, booking, releasing and updating seats. */
 public final class SeatRequests {
   static final String SELECTIONS = "Objects by event. The events must share a placement group.";
-  static final String CHANNELS =
+  public static final String CHANNELS =
       "Channels whose objects may be taken, in addition to objects without a channel. An area's"
           + " allotments are used in this order. Secret key only.";
-  static final String IGNORE_CHANNELS = "Whether channels are ignored; secret key only.";
+  public static final String IGNORE_CHANNELS = "Whether channels are ignored; secret key only.";
+
+  public static final String TOKEN_BUYER =
+      "The shop's pseudonym for the buyer, counted against purchase limits. If omitted,"
+          + " limits apply to the token itself.";
+
+  public static final String BUYER_SIGNATURE =
+      "With a public key, the shop's signature of buyer: HMAC-SHA-256, hexadecimal, whose"
+          + " key is the SHA-256 of the secret key as 64 lower-case hexadecimal"
+          + " characters.";
 
   private SeatRequests() {}
 
@@ -223,17 +232,8 @@ public final class SeatRequests {
       @ApiDoc("The token's lifetime; defaults to 900000. At most an hour with a public key.")
           @FieldLimits(min = 1000, max = 86_400_000)
           @Nullable Long holdMillis,
-      @ApiDoc(
-              "The shop's pseudonym for the buyer, counted against purchase limits. If omitted,"
-                  + " limits apply to the token itself.")
-          @FieldLimits(min = 1, max = 64)
-          @Nullable String buyer,
-      @ApiDoc(
-              "With a public key, the shop's signature of buyer: HMAC-SHA-256, hexadecimal, whose"
-                  + " key is the SHA-256 of the secret key as 64 lower-case hexadecimal"
-                  + " characters.")
-          @FieldLimits(min = 64, max = 64)
-          @Nullable String buyerSignature) {}
+      @ApiDoc(TOKEN_BUYER) @FieldLimits(min = 1, max = 64) @Nullable String buyer,
+      @ApiDoc(BUYER_SIGNATURE) @FieldLimits(min = 64, max = 64) @Nullable String buyerSignature) {}
 
   /** A hold token extension. */
   @Json

@@ -8,6 +8,9 @@ import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 
 /** The routes that hold, book, release and read seats. */
 public final class SeatsFeature extends ApiFeature {
+  private final HoldRequests holds;
+  private final HoldTokenIssuer tokens;
+
   public SeatsFeature(
       ApiContext context,
       PromoCodeValidator codeValidator,
@@ -15,17 +18,15 @@ public final class SeatsFeature extends ApiFeature {
       OnlineSaleGate onlineSale) {
     FreeEventGuard freeEventGuard = new FreeEventGuard(context.shards());
     onClose(freeEventGuard::close);
-    addRoutes(new HoldEndpoints(sale, onlineSale, context.leases()).routes());
+    holds = new HoldRequests(sale, onlineSale, context.leases());
+    tokens = new HoldTokenIssuer(context.leases(), context.signedBuyers());
+    addRoutes(new HoldEndpoints(holds).routes());
     addRoutes(new BookingEndpoints(sale, freeEventGuard).routes());
     addRoutes(new ReleaseEndpoints(sale).routes());
     addRoutes(new StatusEndpoints(sale).routes());
     addRoutes(
         new HoldTokenEndpoints(
-                context.shards(),
-                context.events(),
-                context.dispatcher(),
-                context.leases(),
-                context.signedBuyers())
+                context.shards(), context.events(), context.dispatcher(), context.leases(), tokens)
             .routes());
     addRoutes(
         new HoldExtensionEndpoint(context.shards(), context.dispatcher(), context.leases())
@@ -35,5 +36,13 @@ public final class SeatsFeature extends ApiFeature {
     addRoutes(new SeatAllocationEndpoint(context.events()).routes());
     addRoutes(new WithheldSeatEndpoints(context.events(), codeValidator, context.time()).routes());
     addRoutes(new SeatLabelLookupEndpoint(context.events()).route());
+  }
+
+  public HoldRequests holds() {
+    return holds;
+  }
+
+  public HoldTokenIssuer tokens() {
+    return tokens;
   }
 }

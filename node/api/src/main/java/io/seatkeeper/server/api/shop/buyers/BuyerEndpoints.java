@@ -181,16 +181,22 @@ public final class BuyerEndpoints {
     EventMetadata event = orders.findEvent(exchange, order);
     orders.authorise(event, order, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
+    update(exchange, event, order, body);
+    return buyerResponse(exchange, BuyerLocation.of(event), order);
+  }
+
+  /** Stores an authorised caller's details, which can also come with a payment. */
+  void update(Exchange exchange, EventMetadata event, String order, NewBuyer body)
+      throws InterruptedException {
     // The outbox records each email in the buyer's record, which can change after it was read.
     for (int attempt = 1; attempt < MAX_ATTEMPTS; attempt++) {
       if (OrderOperations.tryRun(
           () -> save(exchange, body, event, order), Rejection.PAPER_CHANGED)) {
-        return buyerResponse(exchange, BuyerLocation.of(event), order);
+        return;
       }
       personalData.catchUp(event.workspace());
     }
     var _ = save(exchange, body, event, order);
-    return buyerResponse(exchange, BuyerLocation.of(event), order);
   }
 
   /** Returns whether the order has a buyer now. */

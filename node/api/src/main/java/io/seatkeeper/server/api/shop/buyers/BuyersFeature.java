@@ -29,17 +29,18 @@ public final class BuyersFeature extends ApiFeature {
       CheckoutGuard checkoutGuard,
       MarketingConsents consents) {
     PersonalDataStore personalData = context.personalData();
-    addRoutes(
+    BuyerEndpoints buyers =
         new BuyerEndpoints(
-                orders,
-                personalData,
-                retention,
-                notifications,
-                checkoutForm,
-                checkoutGuard,
-                consents,
-                mailGuard)
-            .routes());
+            orders,
+            personalData,
+            retention,
+            notifications,
+            checkoutForm,
+            checkoutGuard,
+            consents,
+            mailGuard);
+    addRoutes(buyers.routes());
+    checkoutGuard.setBuyerWriter(buyers::update);
     addRoutes(new EmailVerificationEndpoint(orders, personalData, notifications).route());
     addRoutes(
         new LostOrderEndpoint(

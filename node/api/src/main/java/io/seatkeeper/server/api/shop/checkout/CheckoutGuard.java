@@ -6,10 +6,13 @@ import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQues
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.NewBuyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +24,14 @@ public final class CheckoutGuard {
   private final SellerEndpoints sellers;
   private final PersonalDataStore personalData;
   private final AddressLimit limit;
+  private volatile @Nullable BuyerWriter buyerWriter;
+
+  /** Validates and stores a buyer, which needs features that depend on this one. */
+  @FunctionalInterface
+  public interface BuyerWriter {
+    void update(Exchange exchange, EventMetadata event, String order, NewBuyer buyer)
+        throws InterruptedException;
+  }
 
   CheckoutGuard(
       DocumentStore<CheckoutSettings> settings,
@@ -31,6 +42,22 @@ public final class CheckoutGuard {
     this.sellers = sellers;
     this.personalData = personalData;
     this.limit = limit;
+  }
+
+  public void setBuyerWriter(BuyerWriter writer) {
+    buyerWriter = writer;
+  }
+
+  /** Stores the buyer that came with a payment. */
+  public void saveBuyer(Exchange exchange, LoadedOrder order, NewBuyer buyer)
+      throws InterruptedException {
+    try {
+      Objects.requireNonNull(buyerWriter)
+          .update(exchange, order.event(), order.order().reference(), buyer);
+    } catch (ProblemException e) {
+      String pointer = e.problem().pointer();
+      throw pointer == null ? e : e.problem().withPointer("/buyer" + pointer).toException();
+    }
   }
 
   /** Whether an event's purchase limit needs the buyer's address. */
@@ -79,7 +106,7 @@ public final class CheckoutGuard {
     if (missing != null) {
       throw Problem.of(
               ProblemCode.CHECKOUT_INCOMPLETE,
-              "The order needs " + missing + ". Send it with PUT …/buyer, then pay.")
+              "The order needs " + missing + ". Send it in the payment's buyer.")
           .toException();
     }
     for (AddressLimit.LimitedEvent each : limited) {

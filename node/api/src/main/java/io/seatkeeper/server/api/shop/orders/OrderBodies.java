@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.NewBuyer;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,17 @@ public final class OrderBodies {
   public static final String PAY_MILLIS =
       "The time allowed for payment, at most the event's maxHoldMillis; defaults to ten minutes."
           + " Secret key only.";
+
+  public static final String CODE =
+      "A promo code that unlocks ticket types or gives a discount. Matched after"
+          + " normalisation.";
+
+  public static final String WITHOUT_FEES =
+      "Whether to waive booking fees, as at a counter. Secret key only.";
+
+  public static final String COMPLIMENTARY =
+      "Whether the tickets are complimentary: free, and outside the price tiers. Secret key"
+          + " only.";
 
   private OrderBodies() {}
 
@@ -242,23 +254,16 @@ public final class OrderBodies {
           @Nullable List<Ticket> items,
       @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE)
           @Nullable String presaleCode,
-      @ApiDoc(
-              "A promo code that unlocks ticket types or gives a discount. Matched after"
-                  + " normalisation.")
-          @FieldLimits(min = 1, max = SaleRequests.MAX_CODE)
-          @Nullable String code,
-      @ApiDoc("Whether to waive booking fees, as at a counter. Secret key only.")
-          @Nullable Boolean withoutFees,
-      @ApiDoc(
-              "Whether the tickets are complimentary: free, and outside the price tiers. Secret key"
-                  + " only.")
-          @Nullable Boolean complimentary,
+      @ApiDoc(CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE) @Nullable String code,
+      @ApiDoc(WITHOUT_FEES) @Nullable Boolean withoutFees,
+      @ApiDoc(COMPLIMENTARY) @Nullable Boolean complimentary,
       @ApiDoc(PAY_MILLIS) @FieldLimits(min = 1000, max = Limits.MAX_HOLD_MILLIS)
           @Nullable Long payMillis,
       @ApiDoc(REFERENCE) @FieldLimits(min = 1, max = Limits.SHOP_REFERENCE_CHARACTERS)
           @Nullable String reference,
       @ApiDoc(METADATA) @FieldLimits(max = 20, maxItemLength = 500)
-          @Nullable Map<String, String> metadata) {}
+          @Nullable Map<String, String> metadata)
+      implements OrderTerms {}
 
   /** Tickets of one type for one object. */
   @Json
@@ -295,7 +300,11 @@ public final class OrderBodies {
               "The approval from the earlier response, once the buyer has approved. The payment"
                   + " resumes immediately.")
           @FieldLimits(max = 255)
-          @Nullable String approval) {}
+          @Nullable String approval,
+      @ApiDoc(
+              "The buyer's details, as in PUT …/buyer. They are stored before anything is charged,"
+                  + " and ignored once the order is no longer open.")
+          @Nullable NewBuyer buyer) {}
 
   @Json
   @ApiDoc

@@ -18,7 +18,6 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.NewOrder;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
@@ -29,7 +28,6 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import java.util.List;
 
 /** The buyer's endpoints for orders: open one with a hold token, read it, or cancel it. */
@@ -87,39 +85,10 @@ public final class OrderEndpoints {
     RequestKey key = exchange.keys().requestKey(EventDirectory.groupOf(eventKey), token);
     EventMetadata metadata =
         orderService.events().findForChange(WorkspaceScope.of(exchange), eventKey, key);
-    boolean withoutFees = Boolean.TRUE.equals(body.withoutFees());
-    requireSecret(exchange, "withoutFees", withoutFees);
-    boolean complimentary = Boolean.TRUE.equals(body.complimentary());
-    requireSecret(exchange, "complimentary", complimentary);
-    if (complimentary && body.code() != null) {
-      throw SaleRequestSupport.fieldConflict("code", "complimentary");
-    }
-    requireSecret(exchange, "payMillis", body.payMillis() != null);
-    requireSecret(exchange, "reference", body.reference() != null);
-    requireSecret(exchange, "metadata", body.metadata() != null);
-    OrderOpener.OrderSpec spec =
-        new OrderOpener.OrderSpec(
-            token.lease().token(),
-            OrderOpener.resolveItems(metadata, body.items()),
-            body.presaleCode(),
-            body.code(),
-            complimentary,
-            withoutFees,
-            body.payMillis(),
-            OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), ""));
+    OrderOpener.OrderSpec spec = body.toSpec(exchange, metadata, token);
     CommandDispatcher.noteShard(exchange, metadata.shard());
     Reply reply = opener.open(exchange, metadata, token, spec, key);
     return orderResponse(exchange, 201, metadata, ((OrderOpened) reply.outcome()).order(), reply);
-  }
-
-  private static void requireSecret(Exchange exchange, String field, boolean given) {
-    if (given && !exchange.credential().secret()) {
-      throw Problem.of(
-              ProblemCode.SECRET_KEY_NEEDED,
-              "Only the organiser can set " + field + ". Use a secret key, or omit it.")
-          .withPointer("/" + field)
-          .toException();
-    }
   }
 
   private ApiResponse read(Exchange exchange) {

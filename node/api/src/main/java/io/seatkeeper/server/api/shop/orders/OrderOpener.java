@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.core.command.Caller;
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
@@ -12,8 +13,10 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Ticket;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -23,6 +26,8 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +74,7 @@ public final class OrderOpener {
     return submit(
         event,
         spec,
-        exchange.keys().requestKey(event.group(), token),
+        sender(event, named),
         named,
         codes.resolveCaller(exchange, List.of(event), spec.presaleCode),
         () -> codes.codeForOrder(exchange, event, token, spec.items, spec.code));
@@ -78,13 +83,47 @@ public final class OrderOpener {
   /** Opens an order without codes, for a caller with the secret key. */
   public void openAsOrganiser(EventMetadata event, OrderSpec spec, RequestKey key, RequestKey named)
       throws InterruptedException {
-    submit(event, spec, key, named, Caller.ORGANISER, () -> OrderCode.NONE);
+    submit(event, spec, sender(event, key), named, Caller.ORGANISER, () -> OrderCode.NONE);
+  }
+
+  /**
+   * Opens an order in one command with its hold.
+   *
+   * @param tickets the quantities and types, which decide about promo codes
+   */
+  Reply openWithHold(
+      SaleRequest request,
+      HoldToken token,
+      OrderSpec spec,
+      RequestKey named,
+      List<OrderItem> tickets,
+      BiFunction<Shard, OpenOrder, Command> withHold)
+      throws InterruptedException {
+    EventMetadata event = request.events().getFirst();
+    return submit(
+        event,
+        spec,
+        (_, open) ->
+            request.submitAndWait(where -> withHold.apply(where.shard(), open.apply(where))),
+        named,
+        request.access().caller(),
+        () -> codes.codeForOrder(request.exchange(), event, token, tickets, spec.code));
+  }
+
+  /** Submits the command that opens an order; the reply may be a rejection. */
+  private interface Sender {
+    Reply send(String reference, Function<EventMetadata, OpenOrder> open)
+        throws InterruptedException;
+  }
+
+  private Sender sender(EventMetadata event, RequestKey key) {
+    return (reference, open) -> orderService.submit(event, reference, key, open::apply);
   }
 
   private Reply submit(
       EventMetadata event,
       OrderSpec spec,
-      RequestKey key,
+      Sender sender,
       RequestKey named,
       Caller asked,
       Supplier<OrderCode> promoCode)
@@ -104,10 +143,8 @@ public final class OrderOpener {
     for (int attempt = 0; ; attempt++) {
       OrderKeys.OrderIds naming = keys.deriveIds(event.group(), named, attempt);
       Reply reply =
-          orderService.submit(
-              event,
+          sender.send(
               naming.reference(),
-              key,
               where ->
                   new OpenOrder(
                       where.number(),

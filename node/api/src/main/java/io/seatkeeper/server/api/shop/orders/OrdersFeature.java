@@ -2,6 +2,8 @@ package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
+import io.seatkeeper.server.api.inventory.seats.HoldRequests;
+import io.seatkeeper.server.api.inventory.seats.HoldTokenIssuer;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
@@ -24,7 +26,11 @@ public final class OrdersFeature extends ApiFeature {
   private final DocumentStore<AskedOfBuyers> requiredDetails;
 
   public OrdersFeature(
-      ApiContext context, PromoCodeValidator codeValidator, EventDetailsStore eventDetails) {
+      ApiContext context,
+      PromoCodeValidator codeValidator,
+      EventDetailsStore eventDetails,
+      HoldRequests holds,
+      HoldTokenIssuer tokens) {
     orders =
         new OrderService(
             context.shards(), context.events(), context.archive(), context.dispatcher());
@@ -42,9 +48,9 @@ public final class OrdersFeature extends ApiFeature {
     retention = new BuyerRetentionPolicy(context.personalData(), eventDetails, context.time());
     requiredDetails = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
     opener = new OrderOpener(orders, codeValidator);
-    addRoutes(
-        new OrderEndpoints(orders, opener, operations, new PaymentQueueStatus(paymentProcessor))
-            .routes());
+    PaymentQueueStatus queueStatus = new PaymentQueueStatus(paymentProcessor);
+    addRoutes(new PurchaseEndpoint(holds, tokens, orders, opener, queueStatus).route());
+    addRoutes(new OrderEndpoints(orders, opener, operations, queueStatus).routes());
     OrderPages pages =
         new OrderPages(
             context.catalogue(),

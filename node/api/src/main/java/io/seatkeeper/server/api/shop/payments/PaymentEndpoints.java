@@ -121,7 +121,7 @@ public final class PaymentEndpoints {
     Card card = body.card() == null ? null : new Card(body.card().number());
     OrderState state = found.order().state();
     boolean settled = state != OrderState.OPEN && state != OrderState.CONFIRMED;
-    RequestKey key = exchange.keys().commandKey("payment");
+    RequestKey key = paymentKey(exchange, body);
     // A retry of a request that has paid does not pay what a later correction costs.
     boolean owes =
         found.order().owed() > 0 && card != null && !OrderOperations.wasApplied(found, key);
@@ -130,6 +130,9 @@ public final class PaymentEndpoints {
     }
     if (!exchange.credential().secret() && !isPaidHere(event, found.order())) {
       PublicKeyRestrictions.requireTestMode(exchange.credential());
+    }
+    if (body.buyer() != null && state == OrderState.OPEN) {
+      checkout.saveBuyer(exchange, found, body.buyer());
     }
     if (!exchange.credential().secret() && state == OrderState.OPEN) {
       checkout.admitToPayment(found);
@@ -154,6 +157,12 @@ public final class PaymentEndpoints {
     CompletableFuture<Standing> flight =
         payments.pay(name, card, Objects.requireNonNullElse(body.approval(), ""), key);
     return new PendingPayment(event.key(), reference, owes, flight, timeoutMillis(name));
+  }
+
+  /** The sales log is never erased, so it gets no unsalted digest of a buyer's details. */
+  private static RequestKey paymentKey(Exchange exchange, NewPayment body) {
+    RequestKey key = exchange.keys().commandKey("payment");
+    return body.buyer() == null ? key : new RequestKey(key.identityHigh(), key.identityLow(), 0, 0);
   }
 
   /** If the queue is long, the buyer gets a response immediately. */

@@ -1,0 +1,93 @@
+package io.seatkeeper.server.api.inventory.seats;
+
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
+import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
+import io.seatkeeper.server.api.inventory.seats.SeatRequests.NewHoldToken;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Objects;
+
+/** Issues hold tokens, within what the caller's key allows. */
+public final class HoldTokenIssuer {
+  private static final long HOLD_MILLIS = 900_000;
+
+  /** As many characters as 128 random bits take in base64. */
+  private static final int MIN_PUBLIC_KEY_CHARACTERS = 22;
+
+  private final TokenLeaseConverter leases;
+  private final boolean signedBuyers;
+  private final SecureRandom random = new SecureRandom();
+
+  HoldTokenIssuer(TokenLeaseConverter leases, boolean signedBuyers) {
+    this.leases = leases;
+    this.signedBuyers = signedBuyers;
+  }
+
+  HoldToken issue(Credential credential, NewHoldToken wanted) {
+    String buyer = verifyBuyer(credential, wanted);
+    return leases.issue(
+        credential.tokens(), random, holdMillis(credential, wanted, HOLD_MILLIS), buyer);
+  }
+
+  /**
+   * Issues the token for a purchase. A retry gets one with the same number. Not for event loops.
+   *
+   * @param request the key that only the very same request has
+   */
+  public HoldToken issueForPurchase(
+      Exchange exchange, EventMetadata event, RequestKey request, NewHoldToken wanted) {
+    Credential credential = exchange.credential();
+    String buyer = verifyBuyer(credential, wanted);
+    if (!credential.secret() && exchange.idempotencyKey().length() < MIN_PUBLIC_KEY_CHARACTERS) {
+      throw Problem.of(
+              ProblemCode.IDEMPOTENCY_KEY_INVALID,
+              "With a public key and no hold token, anybody who guesses the Idempotency-Key gets"
+                  + " the order. Send at least "
+                  + MIN_PUBLIC_KEY_CHARACTERS
+                  + " random characters, such as a UUID.")
+          .withField("Idempotency-Key")
+          .toException();
+    }
+    // Safely below the event's limit. The order extends the token to outlive it.
+    long defaultMillis =
+        Math.min(
+            HOLD_MILLIS,
+            event.readOr(HOLD_MILLIS, (_, seen) -> seen.settings().maxHoldMillis() / 2));
+    byte[] secret =
+        credential
+            .tokens()
+            .deriveSecret("purchase " + request.identityHigh() + " " + request.identityLow());
+    HoldToken token =
+        leases.reissue(
+            credential.tokens(),
+            ByteBuffer.wrap(secret).getLong() | 1,
+            holdMillis(credential, wanted, defaultMillis),
+            buyer);
+    exchange.countNewToken(token);
+    return token;
+  }
+
+  private String verifyBuyer(Credential credential, NewHoldToken wanted) {
+    credential.tokens().rejectQueuePageKey();
+    if (signedBuyers) {
+      PublicKeyRestrictions.requireSignature(
+          credential, credential.mode(), wanted.buyerSignature());
+    }
+    return PublicKeyRestrictions.verifyBuyer(credential, wanted.buyer(), wanted.buyerSignature());
+  }
+
+  private static long holdMillis(Credential credential, NewHoldToken wanted, long defaultMillis) {
+    long millis = Objects.requireNonNullElse(wanted.holdMillis(), defaultMillis);
+    if (millis > PublicKeyRestrictions.MAX_HOLD_MILLIS && !credential.secret()) {
+      throw PublicKeyRestrictions.holdTooLong();
+    }
+    return millis;
+  }
+}

@@ -1,0 +1,146 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
+import static io.seatkeeper.server.route.RouteScope.EVENT;
+import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
+
+import io.seatkeeper.core.command.Command.HoldCommand;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
+import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.outcome.Outcome.OrderOpened;
+import io.seatkeeper.core.state.TokenView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
+import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
+import io.seatkeeper.server.api.inventory.seats.HoldRequests;
+import io.seatkeeper.server.api.inventory.seats.HoldTokenIssuer;
+import io.seatkeeper.server.api.inventory.seats.SeatRequests;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.PurchaseBodies.NewPurchase;
+import io.seatkeeper.server.api.shop.orders.PurchaseBodies.StartedPurchase;
+import io.seatkeeper.server.auth.HoldToken;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a purchase in one request: issues a hold token, holds places and opens their order. */
+record PurchaseEndpoint(
+    HoldRequests holds,
+    HoldTokenIssuer tokens,
+    OrderService orders,
+    OrderOpener opener,
+    PaymentQueueStatus queueStatus) {
+
+  Route route() {
+    return Route.post("/v1/events/{event}/purchases", EVENT, PUBLIC)
+        .allowing(BOX_OFFICE)
+        .with(RETURNS_TOKEN)
+        .replaying(Route.Replay.BY_ENDPOINT)
+        .purchaseStep(Route.Step.BEGINS)
+        .accepting(NewPurchase.class)
+        .returning(201, StartedPurchase.class)
+        .handle(this::start);
+  }
+
+  private ApiResponse start(Exchange exchange) throws InterruptedException {
+    NewPurchase body = exchange.body(NewPurchase.class);
+    validate(body);
+    HoldToken given = SaleRequestSupport.optionalToken(exchange, body.holdToken());
+    SaleRequest request =
+        holds.begin(exchange, List.of(exchange.param("event")), given, body).runStages();
+    EventMetadata event = request.events().getFirst();
+    RequestKey named = exchange.keys().commandKey("purchase");
+    HoldToken token =
+        given != null
+            ? given
+            : tokens.issueForPurchase(
+                exchange,
+                event,
+                named,
+                new SeatRequests.NewHoldToken(
+                    body.holdMillis(), body.buyer(), body.buyerSignature()));
+    OrderOpener.OrderSpec spec = body.toSpec(exchange, event, token);
+    SeatRequests.BestAvailable best = body.bestAvailable();
+    String type = Objects.requireNonNullElse(body.ticketType(), "");
+    Function<Shard, HoldCommand> hold =
+        shard ->
+            best == null
+                ? holds.toCommand(shard, request, token, List.of(placesOf(event, spec.items())))
+                : holds.toCommand(shard, request, token, best);
+    Reply reply =
+        opener.openWithHold(
+            request,
+            token,
+            spec,
+            named,
+            best == null
+                ? spec.items()
+                : List.of(new OrderItem(event.number(), 0, best.count(), type)),
+            (shard, open) -> new StartPurchase(hold.apply(shard), open, type));
+    OrderService.LoadedOrder found = orders.find(event, ((OrderOpened) reply.outcome()).order());
+    Order order =
+        queueStatus.withPosition(
+            event.key(), found.toBody(exchange, exchange.credential().secret()));
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(
+            201, new StartedPurchase(token.text(), tokenRemainingMillis(found), order)),
+        reply);
+  }
+
+  private static void validate(NewPurchase body) {
+    if (body.items() != null) {
+      rejectIfSet("bestAvailable", body.bestAvailable(), "items");
+      rejectIfSet("ticketType", body.ticketType(), "items");
+    } else if (body.bestAvailable() == null) {
+      throw Problems.missingField("/items", "Provide items, or bestAvailable with a count.");
+    }
+    if (body.holdToken() != null) {
+      rejectIfSet("holdMillis", body.holdMillis(), "holdToken");
+      rejectIfSet("buyer", body.buyer(), "holdToken");
+      rejectIfSet("buyerSignature", body.buyerSignature(), "holdToken");
+    }
+  }
+
+  private static void rejectIfSet(String field, @Nullable Object value, String other) {
+    if (value != null) {
+      throw SaleRequestSupport.fieldConflict(field, other);
+    }
+  }
+
+  /** An area can have several items, one for each ticket type. */
+  private static Selection placesOf(EventMetadata event, List<OrderItem> items) {
+    int[] objects = new int[items.size()];
+    int[] quantities = new int[items.size()];
+    int count = 0;
+    for (OrderItem item : items) {
+      int at = event.venueContaining(item.object()).areaOf(item.object()) < 0 ? count : 0;
+      while (at < count && objects[at] != item.object()) {
+        at++;
+      }
+      count = Math.max(count, at + 1);
+      objects[at] = item.object();
+      quantities[at] = Math.clamp((long) quantities[at] + item.quantity(), 0, Integer.MAX_VALUE);
+    }
+    return Selection.withQuantities(
+        event.number(), Arrays.copyOf(objects, count), Arrays.copyOf(quantities, count));
+  }
+
+  private static long tokenRemainingMillis(OrderService.LoadedOrder found) {
+    TokenView token = found.event().shard().read(view -> view.token(found.order().token()));
+    return token == null || token.ended()
+        ? 0
+        : Math.max(0, token.deadlineLogMillis() - found.logMillis());
+  }
+}
