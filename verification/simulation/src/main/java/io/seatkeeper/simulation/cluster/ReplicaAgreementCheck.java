@@ -165,7 +165,8 @@ final class ReplicaAgreementCheck {
           && result.outcome() instanceof OrderConfirmed
           && !result.repeated()) {
         OrderView order = requireNonNull(view.order(confirm.event(), confirm.order()));
-        confirmedLines.put(position, List.copyOf(order.lines()));
+        confirmedLines.put(
+            position, order.lines().stream().filter(line -> isKept(order, line)).toList());
       }
       // No change tells of archives, so everything is compared when they come or go.
       boolean transferred = countArchives(view, result);
@@ -242,5 +243,11 @@ final class ReplicaAgreementCheck {
     if (model != null) {
       faults.addAll(ViewComparison.differences(model, other.view(), identifiers.identifiers()));
     }
+  }
+
+  /** A ticket that is offered for return keeps its line, but not its place. */
+  private static boolean isKept(OrderView order, OrderLine line) {
+    return order.quantityOf(line.event(), line.object())
+        > order.annotations().tickets().offeredCount(line.event(), line.object());
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.simulation.cluster;
 
-import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.ObjectChanged;
@@ -21,7 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** The trace of one simulation run across all its shards, including the first failure. */
 final class SimulationTrace {
   private static final int NOTES = 12;
-  private static final int UNTIL_BOOKED_AGAIN = Integer.MAX_VALUE;
 
   final boolean fullChecks;
   private final Map<String, ReplicaAgreementCheck> agreementChecks = new LinkedHashMap<>();
@@ -56,25 +54,12 @@ final class SimulationTrace {
   /** A command was applied for the first time. */
   void recordStep(String shard, SimulationStep step, List<Change> changes) {
     steps.add(new LoggedStep(shard, step));
-    // The order of a returned ticket keeps its line, so a later confirmation still names the place.
-    boolean returned =
-        changes.stream()
-            .anyMatch(
-                change ->
-                    change instanceof Change.OrderChanged order
-                        && order.action() == TicketAction.OFFER_RETURN);
     for (Change change : changes) {
       if (change instanceof ObjectChanged object
           && !object.order().isEmpty()
           && (object.reason() == Reason.RELEASED || object.reason() == Reason.STATUS_CHANGED)) {
         releasedAtStep.put(
-            new Booking(object.event(), object.object(), object.order()),
-            returned ? UNTIL_BOOKED_AGAIN : steps.size());
-      } else if (change instanceof ObjectChanged object && object.reason() == Reason.BOOKED) {
-        releasedAtStep.replace(
-            new Booking(object.event(), object.object(), object.order()),
-            UNTIL_BOOKED_AGAIN,
-            steps.size());
+            new Booking(object.event(), object.object(), object.order()), steps.size());
       } else if (change instanceof EventChanged event && event.fact() == Change.EventFact.DELETED) {
         deleted.add(event.event());
       }
