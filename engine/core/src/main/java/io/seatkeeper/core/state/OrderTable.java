@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * none expires.
  */
 public final class OrderTable {
+  private static final int RECENT_SLOTS = 1024;
+
   private final Comparator<OrderView> byReference =
       Comparator.comparing(OrderView::group).thenComparing(OrderView::reference);
   private final StateHash hash;
@@ -51,6 +53,10 @@ public final class OrderTable {
   private final Receipts receipts = new Receipts();
   private final TreeMap<String, TreeSet<OrderView>> baskets = new TreeMap<>();
   private final ChangeJournal<OrderKey> journal = new ChangeJournal<>();
+
+  /** The last stored order of each slot. A purchase looks its order up some twenty times. */
+  private final @Nullable OrderView[] recent = new OrderView[RECENT_SLOTS];
+
   private int size;
 
   OrderTable(StateHash hash, PlacementGroupMoveTable groups) {
@@ -63,6 +69,10 @@ public final class OrderTable {
   }
 
   public @Nullable OrderView find(String group, String reference) {
+    OrderView last = recent[slotOf(reference)];
+    if (last != null && last.reference().equals(reference) && last.group().equals(group)) {
+      return last;
+    }
     PlacementGroupOrders ofGroup = orders.get(group);
     return ofGroup == null ? null : ofGroup.find(reference);
   }
@@ -287,11 +297,17 @@ public final class OrderTable {
     return ofGroup == null ? List.of() : ofGroup.list();
   }
 
+  private static int slotOf(String reference) {
+    return reference.hashCode() & (RECENT_SLOTS - 1);
+  }
+
   private @Nullable OrderView replace(OrderView order) {
+    recent[slotOf(order.reference())] = order;
     return orders.computeIfAbsent(order.group(), unknown -> new PlacementGroupOrders()).put(order);
   }
 
   private void remove(OrderView order) {
+    recent[slotOf(order.reference())] = null;
     PlacementGroupOrders ofGroup = orders.get(order.group());
     if (ofGroup != null) {
       ofGroup.remove(order);

@@ -2,6 +2,8 @@ package io.seatkeeper.replication.personaldata;
 
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.replication.CancellationCheck;
+import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
@@ -103,14 +105,20 @@ public final class PersonalDataLog implements AutoCloseable {
   }
 
   /**
-   * Stores and erases records atomically.
+   * Stores and erases records atomically. The log's thread completes the future.
    *
    * @return as {@link Shard#submit}; rejected with {@code PAPER_CHANGED} when a revision is not the
    *     one that was named
    */
   public CompletableFuture<Reply> submitChanges(List<PersonalDataChange> changes) {
     return isOpen()
-        ? replica.shard().submit(new Change(changes).toRequest())
+        ? replica
+            .shard()
+            .submit(
+                new Change(changes).toRequest(),
+                CommandTrace.NONE,
+                CancellationCheck.ALWAYS,
+                Runnable::run)
         : CompletableFuture.failedFuture(notOpenError());
   }
 

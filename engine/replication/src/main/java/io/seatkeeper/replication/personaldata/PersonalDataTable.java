@@ -27,10 +27,11 @@ final class PersonalDataTable {
 
   void put(PersonalDataRecord record) {
     Name name = record.name();
-    if (!remove(name)) {
-      journal.add(name);
+    PersonalDataRecord before = records.put(name, record);
+    if (before != null) {
+      subtract(before);
     }
-    records.put(name, record);
+    journal.add(name);
     if (record.endsWallMillis() != Long.MAX_VALUE) {
       ending.add(record);
     }
@@ -45,10 +46,14 @@ final class PersonalDataTable {
       return false;
     }
     journal.add(name);
+    subtract(record);
+    return true;
+  }
+
+  private void subtract(PersonalDataRecord record) {
     ending.remove(record);
     bytes -= record.bytes().length();
     hash -= record.hashTerm();
-    return true;
   }
 
   /** Removes the records that have expired; returns whether there were any. */

@@ -197,7 +197,8 @@ public final class Exchange {
 
   /**
    * Like {@link #offload}, for work that follows the request's execution. It is never rejected for
-   * overload, which would tell the caller that nothing was executed.
+   * overload, which would tell the caller that nothing was executed. After an {@link #offload}, any
+   * thread may call it.
    */
   public <T> void offloadUnlimited(Callable<T> work, Consumer<T> then) {
     pipeline.offloadUnlimited(this, withinBudget(work), then);

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,7 @@ public final class TrustedProxies {
 
   private static final int MAX_HOPS = 16;
   private static final int MAX_PORT = 65_535;
+  private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
   private static final String FORWARDED_FOR = "x-forwarded-for";
 
   /** The headers that reveal a proxy, whose connection carries several callers' requests. */
@@ -128,7 +130,7 @@ public final class TrustedProxies {
   }
 
   private static int parsePort(String digits) {
-    int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
+    int port = PORT.matcher(digits).matches() ? Integer.parseInt(digits) : 0;
     return port <= MAX_PORT ? port : 0;
   }
 

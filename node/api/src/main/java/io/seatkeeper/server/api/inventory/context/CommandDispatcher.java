@@ -306,7 +306,8 @@ public final class CommandDispatcher {
     }
     long sentNanos = time.nanos();
     try {
-      Reply reply = shard.submit(request, CurrentTrace.get(), check).get();
+      // The log's thread can wake this one itself.
+      Reply reply = shard.submit(request, CurrentTrace.get(), check, Runnable::run).get();
       metrics.recordOutcome(shard, request, reply, null, sentNanos);
       return reply;
     } catch (ExecutionException e) {

@@ -210,9 +210,7 @@ public final class PaymentEndpoints {
             .result
             .copy()
             .orTimeout(pending.timeoutMillis, TimeUnit.MILLISECONDS)
-            .whenComplete(
-                (standing, failure) ->
-                    exchange.loop().post(() -> respond(exchange, pending, standing, failure)));
+            .whenComplete((standing, failure) -> respond(exchange, pending, standing, failure));
   }
 
   private void respond(
@@ -222,16 +220,17 @@ public final class PaymentEndpoints {
       @Nullable Throwable failure) {
     if (pending.paysDifference && standing instanceof Declined) {
       // The order is unchanged, so its state cannot report the decline.
-      exchange.reject(
+      Problem declined =
           Problem.of(
               ProblemCode.CARD_DECLINED,
-              "The card was declined, and no money was taken. Try another card."));
+              "The card was declined, and no money was taken. Try another card.");
+      exchange.loop().post(() -> exchange.reject(declined));
     } else if (failure == null || failure instanceof TimeoutException) {
       String approval = standing instanceof AwaitsBuyer(String secret) ? secret : null;
       exchange.offloadUnlimited(
           () -> paymentResponse(exchange, pending, approval), exchange::respond);
     } else {
-      exchange.reject(toPaymentProblem(failure));
+      exchange.loop().post(() -> exchange.reject(toPaymentProblem(failure)));
     }
   }
 
