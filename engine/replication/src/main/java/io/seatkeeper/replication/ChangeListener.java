@@ -19,4 +19,11 @@ public interface ChangeListener {
    * between are not reported.
    */
   default void onReplaced(long index) {}
+
+  /**
+   * Several buyers' commands have shared an entry, so they waited for the one before it.
+   *
+   * @param millis the time between the two entries
+   */
+  default void onQueued(int commands, long millis) {}
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Outcome.Ticked;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.ChangeListener;
@@ -32,6 +33,8 @@ final class LogEventDispatcher implements ShardStateMachine.LogListener {
   private final AtomicLong leaderChanges = new AtomicLong();
   private volatile LongConsumer commitNotifier = _ -> {};
   private volatile long writtenIndex;
+
+  private long previousLogMillis;
 
   LogEventDispatcher(
       Supplier<ShardAuditLogs> audit,
@@ -82,6 +85,7 @@ final class LogEventDispatcher implements ShardStateMachine.LogListener {
     entry.deleted().forEach(audit.get()::saveDeletedEvent);
     audit.get().append(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
     listeners.onEntry(entry.index(), entry.logMillis(), entry.wallMillis(), entry.changes());
+    reportQueueing(entry);
     waiters.releaseUpTo(entry.index());
     if (ownCallId != null) {
       batcher.onApplied(ownCallId, entry, tokens.apply(entry.index()));
@@ -126,5 +130,17 @@ final class LogEventDispatcher implements ShardStateMachine.LogListener {
   public void onLeadershipLost() {
     time.onLeadershipLost();
     batcher.onLeadershipLost();
+  }
+
+  /** Followers have no queue, so it is derived from the entries. */
+  private void reportQueueing(AppliedShard.Entry entry) {
+    int sales = 0;
+    for (ApplyResult result : entry.results()) {
+      sales += result.changes().isEmpty() ? 0 : 1;
+    }
+    if (sales > 1) {
+      listeners.onQueued(sales - 1, entry.logMillis() - previousLogMillis);
+    }
+    previousLogMillis = entry.logMillis();
   }
 }

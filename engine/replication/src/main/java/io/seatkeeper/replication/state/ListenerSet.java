@@ -34,6 +34,10 @@ public final class ListenerSet {
     }
   }
 
+  public void onQueued(int commands, long millis) {
+    listeners.forEach(listener -> listener.onQueued(commands, millis));
+  }
+
   public void onReplaced(long index) {
     for (ChangeListener listener : listeners) {
       try {

@@ -96,4 +96,9 @@ public final class RequestProgress {
   void markQueueJoin() {
     joining = true;
   }
+
+  /** The time since the request arrived, including its wait for admission. */
+  public long waitedNanos() {
+    return EventLoopMailbox.nanos() - beganNanos + (admission == null ? 0 : admission.waitedNanos);
+  }
 }

@@ -177,7 +177,7 @@ public record Route(
     return step == Step.NONE && !method.equals(HttpMethod.GET);
   }
 
-  boolean beginsPurchase() {
+  public boolean beginsPurchase() {
     return step == Step.BEGINS;
   }
 

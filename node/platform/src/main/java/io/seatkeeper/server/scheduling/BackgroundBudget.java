@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  * runs at full speed. Thread-safe.
  */
 public final class BackgroundBudget {
-  /** A rush is this many changes within {@link #WINDOW}: about 150 purchases per second. */
+  /** A rush is this many buyers waiting, on average over {@link #WINDOW}. */
+  public static final int RUSH_WAITING = 8;
+
+  /** A node that keeps nobody waiting is also in a rush with this many changes in a window. */
   public static final int RUSH_CHANGES = 250;
 
   private static final Duration WINDOW = Duration.ofMillis(250);
@@ -40,6 +43,7 @@ public final class BackgroundBudget {
   private final MetricRegistry metrics;
   private long windowNanos;
   private int changesInWindow;
+  private long waitedNanosInWindow;
   private volatile long rushUntilNanos;
 
   public BackgroundBudget(TimeSource time, MetricRegistry metrics) {
@@ -61,14 +65,25 @@ public final class BackgroundBudget {
   }
 
   /** Counts changes of seats and orders that this node has applied. */
-  public synchronized void recordChanges(int changes) {
+  public void recordChanges(int changes) {
+    recordLoad(changes, 0);
+  }
+
+  /** Counts the time that each of some buyers has waited. A few long waits are no rush. */
+  public void recordWait(int buyers, long nanos) {
+    recordLoad(0, buyers * Math.clamp(nanos, 0, window.toNanos()));
+  }
+
+  private synchronized void recordLoad(int changes, long waitedNanos) {
     long nowNanos = time.nanos();
     if (nowNanos - windowNanos > window.toNanos()) {
       windowNanos = nowNanos;
       changesInWindow = 0;
+      waitedNanosInWindow = 0;
     }
     changesInWindow += changes;
-    if (changesInWindow >= RUSH_CHANGES) {
+    waitedNanosInWindow += waitedNanos;
+    if (waitedNanosInWindow >= RUSH_WAITING * window.toNanos() || changesInWindow >= RUSH_CHANGES) {
       rushUntilNanos = nowNanos + window.toNanos();
     }
   }
@@ -101,6 +116,11 @@ public final class BackgroundBudget {
     private volatile long pausedUntilNanos = time.nanos();
 
     private Share() {}
+
+    /** Whether work that nobody waits for should be left until later. */
+    public boolean isLimited() {
+      return isRush();
+    }
 
     public boolean isPaused() {
       return isRush() && time.nanos() - pausedUntilNanos < 0;

@@ -35,6 +35,20 @@ class BackgroundBudgetTest {
   }
 
   @Test
+  void shouldRecogniseARushByWaitingBuyers() {
+    budget.recordWait(2 * BackgroundBudget.RUSH_WAITING, Duration.ofMinutes(30).toNanos());
+
+    assertThat(mail.isLimited()).isTrue();
+  }
+
+  @Test
+  void shouldNotTakeAFewLongWaitsForARush() {
+    budget.recordWait(BackgroundBudget.RUSH_WAITING - 1, Duration.ofDays(1).toNanos());
+
+    assertThat(mail.isLimited()).isFalse();
+  }
+
+  @Test
   void shouldPauseInProportionToTheWork() {
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 

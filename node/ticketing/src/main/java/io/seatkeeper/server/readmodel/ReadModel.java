@@ -21,6 +21,9 @@ public final class ReadModel implements AutoCloseable {
 
   private static final long REFRESH_MILLIS = 1000;
 
+  /** During a rush, only queries update a database until it lags this far behind. */
+  private static final long RUSH_LAG_SECONDS = 30;
+
   private final Path folder;
   private final LongSupplier incarnation;
   private final BackgroundBudget.Share budget;
@@ -74,7 +77,9 @@ public final class ReadModel implements AutoCloseable {
 
   private void refreshAll() {
     if (!budget.isPaused()) {
-      databases.forEach(database -> database.refresh(budget));
+      databases.stream()
+          .filter(database -> !budget.isLimited() || database.lagSeconds() >= RUSH_LAG_SECONDS)
+          .forEach(database -> database.refresh(budget));
     }
   }
 

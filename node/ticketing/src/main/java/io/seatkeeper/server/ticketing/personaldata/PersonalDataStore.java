@@ -143,7 +143,8 @@ public final class PersonalDataStore {
   }
 
   /** The change that replaces a buyer, unless the record has changed since it was read. */
-  static PersonalDataChange replaceBuyerChange(String workspace, StoredBuyer stored, Buyer buyer) {
+  public static PersonalDataChange replaceBuyerChange(
+      String workspace, StoredBuyer stored, Buyer buyer) {
     return ORDER.put(
         workspace, key(stored.group, buyer.order()), stored.revision, stored.endsWallMillis, buyer);
   }

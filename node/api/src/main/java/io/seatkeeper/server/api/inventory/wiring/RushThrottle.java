@@ -1,27 +1,43 @@
 package io.seatkeeper.server.api.inventory.wiring;
 
+import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.route.RouteTrait;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Tells the background budget how busy the sales are, and puts reports and exports under it. */
 public final class RushThrottle implements AutoCloseable {
 
   private final Shard.Subscription subscription;
+  private final BackgroundBudget budget;
   private final BackgroundBudget.Share reports;
 
   public RushThrottle(ShardRouter shards, MetricRegistry metrics, BackgroundBudget budget) {
-    subscription =
-        shards.subscribe(_ -> (_, _, _, changes) -> budget.recordChanges(changes.size()));
+    this.budget = budget;
+    subscription = shards.subscribe(_ -> new LoadListener(budget));
     reports = budget.newShare("report");
     metrics.gauge(
         "reports.waiting", "Reports and exports queued during peak load", reports::waiting);
   }
 
   public Route wrapRoute(Route route) {
+    if (route.beginsPurchase()) {
+      return route.withEndpoint(
+          exchange -> {
+            exchange.interceptResponse(
+                response -> {
+                  budget.recordWait(1, exchange.progress().waitedNanos());
+                  exchange.respond(response);
+                });
+            route.endpoint().handle(exchange);
+          });
+    }
     if (!route.has(RouteTrait.BACKGROUND)) {
       return route;
     }
@@ -35,5 +51,17 @@ public final class RushThrottle implements AutoCloseable {
   @Override
   public void close() {
     subscription.close();
+  }
+
+  private record LoadListener(BackgroundBudget budget) implements ChangeListener {
+    @Override
+    public void onEntry(long index, long logMillis, long wallMillis, List<Change> changes) {
+      budget.recordChanges(changes.size());
+    }
+
+    @Override
+    public void onQueued(int commands, long millis) {
+      budget.recordWait(commands, TimeUnit.MILLISECONDS.toNanos(millis));
+    }
   }
 }

@@ -7,6 +7,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -19,6 +20,7 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.cell.CellMoves;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataIndex;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
@@ -27,6 +29,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,9 +47,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BuyerRetentionTask {
   private static final long INTERVAL_MILLIS = 60_000;
+  private static final int MAX_SKIPPED_ROUNDS = 60;
+  private static final int BUYERS_PER_ENTRY = 20;
   private static final long TOLERANCE_MILLIS = Duration.ofMinutes(1).toMillis();
 
   private final TimeSource time;
+  private final BackgroundBudget budget;
   private final CellMoves moves;
   private final ShardRouter shards;
   private final OrderService orders;
@@ -56,6 +63,7 @@ public final class BuyerRetentionTask {
   private final Map<String, Checkpoint> checkpoints = new HashMap<>();
   private @Nullable Cursor documentCursor;
   private long phaseChanges;
+  private int skippedRounds;
 
   /** The last round in a workspace: later ones check only what has changed since. */
   private record Checkpoint(long revision, KeepingRule rule) {}
@@ -67,7 +75,9 @@ public final class BuyerRetentionTask {
       BuyerRetentionPolicy retention,
       CheckoutGuard checkoutGuard,
       TimeSource time,
-      CellMoves moves) {
+      CellMoves moves,
+      BackgroundBudget budget) {
+    this.budget = budget;
     this.moves = moves;
     this.shards = shards;
     this.orders = orders;
@@ -87,6 +97,11 @@ public final class BuyerRetentionTask {
       documentCursor = null;
       return;
     }
+    // Its queries would force indexing, and an unpaid order's buyer is kept for days.
+    if (budget.hadRushWithin(Duration.ZERO) && ++skippedRounds < MAX_SKIPPED_ROUNDS) {
+      return;
+    }
+    skippedRounds = 0;
     Changes<DocumentKey> changes =
         shards.catalogue().read(view -> view.indexes().changedDocuments(documentCursor));
     List<DocumentKey> changed = changes.keys();
@@ -105,12 +120,14 @@ public final class BuyerRetentionTask {
   private void updateWorkspace(String workspace, List<DocumentKey> changed)
       throws InterruptedException {
     Checkpoint now = new Checkpoint(personalData.latestRevision(), retention.rule(workspace));
+    List<PersonalDataChange> paid = new ArrayList<>();
     for (StoredBuyer kept : personalData.index().unpaidBuyers(workspace)) {
       LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
       if (found != null && found.isBought() && !personalData.fences().isFenced(kept.group())) {
-        retainBuyerUntil(workspace, kept, retention.endWallMillis(found, true));
+        paid.add(retainUntil(workspace, kept, retention.endWallMillis(found, true)));
       }
     }
+    applyInBatches(paid);
     Checkpoint before = checkpoints.get(workspace);
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
     Set<String> events = new TreeSet<>(personalData.index().eventsStoredAfter(workspace, revision));
@@ -142,6 +159,7 @@ public final class BuyerRetentionTask {
     for (String reference : ordersWithOtherDates(workspace, event)) {
       Optional.ofNullable(personalData.buyer(workspace, group, reference)).ifPresent(buyers::add);
     }
+    List<PersonalDataChange> moved = new ArrayList<>();
     for (StoredBuyer kept : buyers) {
       LoadedOrder order = orders.findOrNull(workspace, event, kept.buyer().order());
       long end = retentionEndMillis(order, endMillis, kept.endsWallMillis());
@@ -149,9 +167,10 @@ public final class BuyerRetentionTask {
         if (order != null) {
           checkoutGuard.renewRetention(order);
         }
-        retainBuyerUntil(workspace, kept, end);
+        moved.add(retainUntil(workspace, kept, end));
       }
     }
+    applyInBatches(moved);
     for (ReceiptRecipientStore.RecipientRecord found : others.recipients()) {
       long end =
           retentionEndMillis(
@@ -198,9 +217,18 @@ public final class BuyerRetentionTask {
     return end > time.millis() ? end : stored;
   }
 
-  private void retainBuyerUntil(String workspace, StoredBuyer kept, long endWallMillis)
-      throws InterruptedException {
-    personalData.saveBuyer(
-        workspace, kept.group(), kept.revision(), endWallMillis, kept.buyer().asPaid());
+  private static PersonalDataChange retainUntil(
+      String workspace, StoredBuyer kept, long endWallMillis) {
+    return PersonalDataStore.replaceBuyerChange(
+        workspace,
+        new StoredBuyer(kept.group(), kept.revision(), endWallMillis, kept.buyer()),
+        kept.buyer().asPaid());
+  }
+
+  private void applyInBatches(List<PersonalDataChange> changes) throws InterruptedException {
+    for (List<PersonalDataChange> batch :
+        changes.stream().gather(Gatherers.windowFixed(BUYERS_PER_ENTRY)).toList()) {
+      personalData.apply(batch);
+    }
   }
 }

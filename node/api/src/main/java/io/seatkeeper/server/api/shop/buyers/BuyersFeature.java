@@ -56,7 +56,8 @@ public final class BuyersFeature extends ApiFeature {
                 retention,
                 checkoutGuard,
                 context.time(),
-                context.cells().moves())
+                context.cells().moves(),
+                context.background())
             ::start);
   }
 }

@@ -6,7 +6,12 @@ import io.seatkeeper.server.metrics.MetricRegistry;
 final class MailMetrics {
   private MailMetrics() {}
 
-  static void register(MetricRegistry metricRegistry, OutboxSender outboxSender) {
+  static void register(
+      MetricRegistry metricRegistry, OutboxSender outboxSender, OrderNotificationTask task) {
+    metricRegistry.gauge(
+        "mail.pending.changes",
+        "Changes of orders whose emails are not in the outbox yet",
+        task::uncheckedChanges);
     OutboxListing listing = outboxSender.listing();
     metricRegistry.gauge(
         "mail.waiting", "Emails in the outbox, on the sending node", listing::queuedCount);

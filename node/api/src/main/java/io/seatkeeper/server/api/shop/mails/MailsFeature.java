@@ -148,7 +148,7 @@ public final class MailsFeature extends ApiFeature {
                 unpaidSearch,
                 notifications)
             ::start);
-    MailMetrics.register(context.metrics(), outboxSender);
+    MailMetrics.register(context.metrics(), outboxSender, task);
   }
 
   public NotificationService notifications() {

@@ -163,6 +163,10 @@ public final class OrderNotificationTask implements AutoCloseable {
     backlog = outboxSender.runRound(workspaces());
   }
 
+  int uncheckedChanges() {
+    return count.get();
+  }
+
   private void clearChangedOrders() {
     changedOrders.clear();
     count.set(0);
@@ -176,7 +180,9 @@ public final class OrderNotificationTask implements AutoCloseable {
 
   /** Later changes wait for the next round, so that a rush does not keep emails from being sent. */
   private void checkChangedOrders() throws InterruptedException {
-    for (int left = count.get(); left > 0; left -= NotificationService.BATCH) {
+    // Every node stores a queued email, which can wait for as long as the email would.
+    int kept = outboxSender.listing().isBackloggedInRush() ? MAX_BACKLOG / 2 : 0;
+    for (int left = count.get() - kept; left > 0; left -= NotificationService.BATCH) {
       List<ChangedOrder> batch = changedOrders.stream().limit(NotificationService.BATCH).toList();
       queueDueMails(
           batch.stream().distinct().flatMap(changed -> findOrder(changed).stream()).toList());

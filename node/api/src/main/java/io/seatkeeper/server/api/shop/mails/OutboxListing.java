@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /** The queued emails in their sending order, and their metrics. One thread refreshes it. */
 final class OutboxListing {
+  private static final int BACKLOG = 100;
+
   /** A longer queue is listed less often: 20,000 emails every five seconds. */
   private static final long NANOS_PER_MAIL = Duration.ofMillis(1).toNanos() / 4;
 
@@ -106,5 +108,15 @@ final class OutboxListing {
   long oldestAgeSeconds() {
     long oldest = oldestWallMillis;
     return oldest == 0 ? 0 : Math.max(0, (time.millis() - oldest) / 1000);
+  }
+
+  /** Whether a rush leaves more urgent emails waiting than will be sent soon. */
+  boolean isBackloggedInRush() {
+    return budget.isLimited()
+        && undispatched.stream()
+                .limit(BACKLOG)
+                .filter(mail -> priorityOf(mail.mail().kind()) == 0 && !backoff.isDeferred(mail))
+                .count()
+            == BACKLOG;
   }
 }

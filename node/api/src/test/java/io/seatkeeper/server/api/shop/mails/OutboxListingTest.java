@@ -8,6 +8,7 @@ import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -16,8 +17,9 @@ class OutboxListingTest {
   private final AdjustableTime time = new AdjustableTime();
   @AutoClose private final MetricRegistry metrics = new MetricRegistry(time);
   private final MailBackoff backoff = new MailBackoff(time);
-  private final OutboxListing listing =
-      new OutboxListing(backoff, new BackgroundBudget(time, metrics).newShare("mail"), time);
+  private final BackgroundBudget budget =
+      new BackgroundBudget(time, 2, Duration.ofHours(1), metrics);
+  private final OutboxListing listing = new OutboxListing(backoff, budget.newShare("mail"), time);
 
   @Test
   void shouldListTicketsBeforeRequestedEmailsAndRemindersLast() {
@@ -41,6 +43,26 @@ class OutboxListingTest {
     assertThat(listing.queuedCount()).isEqualTo(2);
     assertThat(listing.deferredCount()).isOne();
     assertThat(listing.oldestAgeSeconds()).isBetween(3600L, 2 * 3600L);
+  }
+
+  @Test
+  void shouldReportABacklogOnlyDuringARush() {
+    listing.refresh(
+        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
+    assertThat(listing.isBackloggedInRush()).isFalse();
+
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    assertThat(listing.isBackloggedInRush()).isTrue();
+  }
+
+  @Test
+  void shouldNotLetRemindersHoldUpTickets() {
+    listing.refresh(
+        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.REMINDER, age)));
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    assertThat(listing.isBackloggedInRush()).isFalse();
   }
 
   private Waiting queued(String kind, int hoursAgo) {
