@@ -86,6 +86,7 @@ class ModuleArrowsTest {
           "inventory.purged",
           "inventory.context",
           "inventory.documents",
+          "inventory.watch",
           "inventory.wiring",
           "inventory.salesrules",
           "inventory.seats",

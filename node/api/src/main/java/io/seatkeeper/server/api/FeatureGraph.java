@@ -154,7 +154,6 @@ final class FeatureGraph {
             new MailsFeature(
                 context,
                 details.eventDetails(),
-                details.eventSchedule(),
                 details.cancellations(),
                 details.profiles(),
                 pageTexts,

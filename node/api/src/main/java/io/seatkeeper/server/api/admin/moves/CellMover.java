@@ -21,6 +21,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences.Fence;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,7 @@ public final class CellMover {
   private static final long EVERY_MILLIS = 1000;
 
   private final Cells cells;
+  private final PersonalDataStore personalData;
   private final Map<String, String> errors = new HashMap<>();
   private final MoveLog log;
   private final MoveSource source;
@@ -54,10 +56,19 @@ public final class CellMover {
   private final LongAdder finished = new LongAdder();
   private final LongAdder aborted = new LongAdder();
 
+  /** The personal data's revision and the count of phase changes at the last check of fences. */
+  private List<Long> fencesCheckedAt = List.of();
+
   @Json
   record Running(boolean value) {}
 
-  CellMover(MoveSource source, GroupEraser eraser, HomeGossip gossip, MetricRegistry metrics) {
+  CellMover(
+      MoveSource source,
+      GroupEraser eraser,
+      HomeGossip gossip,
+      MetricRegistry metrics,
+      PersonalDataStore personalData) {
+    this.personalData = personalData;
     this.cells = source.cells();
     this.log = source.log();
     this.source = source;
@@ -210,7 +221,11 @@ public final class CellMover {
         trySettle(group);
       }
       gossip.spread();
-      liftStrayFences();
+      List<Long> now = List.of(personalData.latestRevision(), cells.moves().phaseChanges());
+      if (!now.equals(fencesCheckedAt)) {
+        liftStrayFences();
+        fencesCheckedAt = now;
+      }
     } finally {
       driving.unlock();
     }

@@ -46,6 +46,9 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand {
   private final CellCall<Empty, Homes> ask;
   private final Map<UUID, Set<Home>> told = new ConcurrentHashMap<>();
 
+  /** By cell: the catalogue's position at which it knew every home. */
+  private final Map<UUID, Long> completeAt = new ConcurrentHashMap<>();
+
   @Json
   record Home(String group, int cell, long epoch) {}
 
@@ -94,15 +97,26 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand {
       askOthers();
       return;
     }
+    long position = log.catalogue().read(ShardView::position);
+    List<Cell> behind =
+        cells.directory().without(cells.directory().own()).active().stream()
+            .filter(cell -> completeAt.getOrDefault(cell.cluster(), -1L) != position)
+            .toList();
+    if (behind.isEmpty()) {
+      return;
+    }
+    cells.moves().refresh();
     List<Home> homes =
         cells.moves().all().stream()
             .flatMap(move -> Stream.ofNullable(log.placement(move.group())))
             .map(this::toHome)
             .toList();
-    for (Cell cell : cells.directory().without(cells.directory().own()).active()) {
+    for (Cell cell : behind) {
       Set<Home> known = told.computeIfAbsent(cell.cluster(), _ -> ConcurrentHashMap.newKeySet());
       List<Home> news = homes.stream().filter(home -> !known.contains(home)).limit(BATCH).toList();
-      if (!news.isEmpty()) {
+      if (news.isEmpty()) {
+        completeAt.put(cell.cluster(), position);
+      } else {
         PeriodicTask.runLoggingFailure(
             "cell-moves", () -> known.addAll(tell.on(cell, new Homes(news)).all));
       }

@@ -40,7 +40,8 @@ public final class MovesFeature extends ApiFeature {
                 context.time()),
             eraser,
             gossip,
-            context.metrics());
+            context.metrics(),
+            context.personalData());
     if (!cells.isStandalone()) {
       context.dispatcher().addListener(documents);
       context.dispatcher().addListener(gossip);

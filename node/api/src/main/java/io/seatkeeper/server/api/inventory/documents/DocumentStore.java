@@ -7,9 +7,12 @@ import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.log.ChangeJournal.Changes;
+import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
@@ -31,9 +34,11 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -97,6 +102,13 @@ public final class DocumentStore<T> {
     return document == null
         ? new Versioned<>(workspace, name, 0, 0, kind.absent())
         : read(document);
+  }
+
+  /** Reads no file: returns the kind's default if the document is archived or does not exist. */
+  public T getResident(String workspace, String name) {
+    StoredDocument document =
+        catalogue.read(view -> view.indexes().residentDocument(workspace, kind.prefix() + name));
+    return document == null ? kind.absent() : read(document).record;
   }
 
   /** Returns the record retained for a deleted event. */
@@ -290,5 +302,33 @@ public final class DocumentStore<T> {
                 VersionedFeature.CELL_MOVES.isEnabledAt(view.behaviourVersion())
                     && !ClusterDocuments.oldestFirst(view, CellDirectory.DOCUMENT).isEmpty());
     return mayMove ? stored.storedWallMillis() : stored.revision();
+  }
+
+  /**
+   * Brings an index of the documents in memory up to date, and returns its new cursor.
+   *
+   * @param clear empties the index if the changes are no longer known; all documents follow
+   * @param update takes the workspace and name, and no record if it was removed or archived
+   */
+  public Cursor replayChanges(
+      @Nullable Cursor after, Runnable clear, BiConsumer<DocumentKey, Optional<T>> update) {
+    Changes<DocumentKey> changes = catalogue.read(view -> view.indexes().changedDocuments(after));
+    List<DocumentKey> keys = changes.keys();
+    if (keys == null) {
+      clear.run();
+      keys =
+          DocumentMirror.listResident(catalogue, kind.prefix()).stream()
+              .map(DocumentKey::of)
+              .toList();
+    }
+    for (DocumentKey key :
+        keys.stream().filter(each -> kind.matches(each.name())).distinct().toList()) {
+      StoredDocument document =
+          catalogue.read(view -> view.indexes().residentDocument(key.workspace(), key.name()));
+      update.accept(
+          new DocumentKey(key.workspace(), kind.stripPrefix(key.name())),
+          Optional.ofNullable(document).map(this::parse));
+    }
+    return changes.next();
   }
 }

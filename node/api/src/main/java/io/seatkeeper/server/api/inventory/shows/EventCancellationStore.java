@@ -17,7 +17,6 @@ import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Instant;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Stores which events are cancelled. */
@@ -55,11 +54,6 @@ public final class EventCancellationStore {
   public long cancelledAtMillis(EventMetadata event) {
     CalledOff cancellation = find(event.workspace(), event.key());
     return cancellation == null ? Long.MAX_VALUE : Instant.parse(cancellation.at()).toEpochMilli();
-  }
-
-  /** The cancellations of all workspaces, each named by its event's key. */
-  public List<Versioned<CalledOff>> list() {
-    return documents.list();
   }
 
   /** Cancels an event, and returns the stored record. The first cancellation wins. */

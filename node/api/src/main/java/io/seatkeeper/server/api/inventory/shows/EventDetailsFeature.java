@@ -9,7 +9,6 @@ import io.seatkeeper.server.lifecycle.DataKinds;
 /** Events' public details: time, venue and cancellation. */
 public final class EventDetailsFeature extends ApiFeature {
   private final EventDetailsStore eventDetails;
-  private final EventSchedule eventSchedule;
   private final EventCancellationStore cancellations;
   private final PictureStore pictures;
   private final OrganiserProfileStore profiles;
@@ -18,7 +17,7 @@ public final class EventDetailsFeature extends ApiFeature {
   public EventDetailsFeature(
       ApiContext context, PromoCodeStore promoCodes, OnlineSaleGate onlineSale, DataKinds kinds) {
     eventDetails = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
-    eventSchedule = new EventSchedule(context.catalogue(), eventDetails.documents());
+    EventSchedule eventSchedule = new EventSchedule(eventDetails.documents());
     cancellations = new EventCancellationStore(context.stores());
     pictures = new PictureStore(context.catalogue(), context.dispatcher(), context.time());
     profiles = new OrganiserProfileStore(context.stores().of(OrganiserProfileStore.KIND), pictures);
@@ -46,15 +45,12 @@ public final class EventDetailsFeature extends ApiFeature {
                 kinds,
                 context.cells())
             ::start);
-    schedule(new SaleClosingTask(context.shards(), eventSchedule, context.time())::start);
+    schedule(
+        new SaleClosingTask(context.shards(), eventDetails.documents(), context.time())::start);
   }
 
   public EventDetailsStore eventDetails() {
     return eventDetails;
-  }
-
-  public EventSchedule eventSchedule() {
-    return eventSchedule;
   }
 
   public EventCancellationStore cancellations() {

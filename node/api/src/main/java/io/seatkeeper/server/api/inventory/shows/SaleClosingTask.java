@@ -1,76 +1,67 @@
 package io.seatkeeper.server.api.inventory.shows;
 
-import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.inventory.watch.EventWatcher;
+import io.seatkeeper.server.api.inventory.watch.Triggers;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 
 /**
  * Closes sales at the end time set in their event details. Runs on each shard's leader, using the
  * log's wall time; a new leader closes any that are overdue.
  */
 public final class SaleClosingTask {
-  private static final long EVERY_MILLIS = 1000;
-
   private final TimeSource time;
   private final ShardRouter shards;
-  private final EventSchedule schedule;
+  private final DocumentStore<Show> details;
 
-  public SaleClosingTask(ShardRouter shards, EventSchedule schedule, TimeSource time) {
+  public SaleClosingTask(ShardRouter shards, DocumentStore<Show> details, TimeSource time) {
     this.shards = shards;
-    this.schedule = schedule;
+    this.details = details;
     this.time = time;
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, EVERY_MILLIS, "sale-ender", this::closeDueSales);
+    return EventWatcher.onShardLeaders(
+            "sale-ender",
+            shards,
+            time,
+            Triggers.of(EventDetailsStore.KIND),
+            (visit, _) -> {
+              closeIfDue(visit);
+              return null;
+            })
+        .start(scheduler);
   }
 
-  private void closeDueSales() {
-    Map<DocumentKey, Instant> saleEnds = schedule.saleEnds();
-    for (Shard shard : saleEnds.isEmpty() ? List.<Shard>of() : shards.eventShards()) {
-      if (shard.status().leader()) {
-        for (Command end : shard.read(view -> dueCommands(view, saleEnds))) {
-          var _ = shard.submit(Request.unkeyed(end));
-        }
-      }
+  private void closeIfDue(EventVisit visit) {
+    String endsAt =
+        !visit.isArchived() && visit.matches((_, event) -> event.sale().state() != SaleState.CLOSED)
+            ? details.getResident(visit.workspace(), visit.key()).saleEndsAt()
+            : null;
+    if (endsAt == null) {
+      return;
     }
-  }
-
-  /**
-   * Returns commands for the sales that are due by the log's time. An idle log's time stands still,
-   * so if a sale is due only by the local clock, a tick advances it to the voters' agreed time.
-   */
-  private List<Command> dueCommands(ShardView view, Map<DocumentKey, Instant> saleEnds) {
-    Instant logged = Instant.ofEpochMilli(view.wallMillis());
-    Instant own = time.instant();
-    List<Command> ends = new ArrayList<>();
-    boolean late = false;
-    for (EventView event : view.residentEvents()) {
-      Instant end =
-          event.sale().state() == SaleState.CLOSED
-              ? null
-              : saleEnds.get(new DocumentKey(event.workspace(), event.key()));
-      if (end != null && !end.isAfter(logged)) {
-        ends.add(new SetSaleState(event.event(), SaleState.CLOSED));
-      } else {
-        late |= end != null && !end.isAfter(own);
-      }
+    long end = Instant.parse(endsAt).toEpochMilli();
+    // Once that has passed, every round checks whether the command has taken effect.
+    visit.repeatAt(end);
+    Shard shard = visit.shard();
+    if (end <= shard.read(ShardView::wallMillis)) {
+      var _ = shard.submit(Request.unkeyed(new SetSaleState(visit.number(), SaleState.CLOSED)));
+    } else if (end <= time.millis()) {
+      // An idle log's time stands still. A tick advances it to the voters' agreed time.
+      var _ = shard.submit(Request.unkeyed(new Tick()));
     }
-    return ends.isEmpty() && late ? List.of(new Tick()) : ends;
   }
 }

@@ -1,16 +1,21 @@
 package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
-import io.seatkeeper.server.api.inventory.shows.EventSchedule;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.inventory.watch.EventWatcher;
+import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -21,7 +26,6 @@ import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
@@ -29,6 +33,8 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Sends buyers a reminder some hours before their event, if the organiser has enabled it. */
 public final class EventReminders {
@@ -51,30 +57,47 @@ public final class EventReminders {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final EventSchedule schedule;
+  private final Shard catalogue;
+  private final DocumentStore<Show> details;
   private final EventCancellationStore cancellations;
   private final PersonalDataStore personalData;
   private final NotificationService notifications;
   private final DocumentStore<Reminder> overrides;
+  private final EventWatcher<Window> watcher;
+
+  /** The time in which an event's buyers are reminded. */
+  private record Window(Instant opens, Instant eventStarts) {}
 
   /**
    * @param overrides per-event overrides of the workspace's setting, by event key
    */
   public EventReminders(
       EventDirectory events,
-      EventSchedule schedule,
+      ShardRouter shards,
+      DocumentStore<Show> details,
       EventCancellationStore cancellations,
       PersonalDataStore personalData,
       NotificationService notifications,
       DocumentStore<Reminder> overrides,
       TimeSource time) {
     this.events = events;
-    this.schedule = schedule;
+    this.catalogue = shards.catalogue();
+    this.details = details;
     this.cancellations = cancellations;
     this.personalData = personalData;
     this.notifications = notifications;
     this.overrides = overrides;
     this.time = time;
+    this.watcher =
+        EventWatcher.onPersonalDataLeader(
+            "reminders",
+            shards,
+            personalData,
+            time,
+            Triggers.of(EventDetailsStore.KIND, EventCancellationStore.KIND, OVERRIDES)
+                .withRecords(PersonalDataStore.ORDER)
+                .withOrders(),
+            this::remindIfDue);
   }
 
   /** Returns the workspace's lead time for reminders; 0 if they are off. */
@@ -108,39 +131,42 @@ public final class EventReminders {
 
   /** Queues reminders for the events that start soon, once per start time. */
   void queueDueReminders() throws InterruptedException {
-    Instant now = time.instant();
-    for (DocumentStore.Versioned<Show> show : schedule.eventsNotEnded(now)) {
-      String text = show.record().startsAt();
-      Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
-      if (starts != null
-          && starts.isAfter(now)
-          && !personalData.fences().isFenced(EventDirectory.groupOf(show.name()))) {
-        remindIfDue(
-            WorkspaceScope.of(show.workspace()),
-            show.name(),
-            starts,
-            Duration.between(now, starts));
-      }
-    }
+    watcher.resetIfChanged(
+        catalogue.read(ShardView::workspaces).stream()
+            .map(each -> leadHours(each.workspace()))
+            .toList());
+    watcher.runRound();
   }
 
-  private void remindIfDue(WorkspaceScope scope, String key, Instant starts, Duration left)
+  /** Stops watching events until reminders are queued again. */
+  void pause() {
+    watcher.reset();
+  }
+
+  private @Nullable Window remindIfDue(EventVisit visit, @Nullable Window reminded)
       throws InterruptedException {
-    EventMetadata metadata;
-    try {
-      metadata = events.find(scope, key);
-    } catch (ProblemException e) {
-      // The event is gone.
-      return;
+    String text = details.getResident(visit.workspace(), visit.key()).startsAt();
+    Instant starts = text == null ? null : OffsetDateTime.parse(text).toInstant();
+    Instant now = time.instant();
+    if (starts == null
+        || !starts.isAfter(now)
+        || cancellations.find(visit.workspace(), visit.key()) != null) {
+      return null;
     }
-    Duration before = Duration.ofHours(leadHours(metadata));
-    if (left.compareTo(before) <= 0 && cancellations.find(metadata.workspace(), key) == null) {
-      notifications.queueForEvent(
-          metadata,
-          NotificationService.REMINDER,
-          starts.getEpochSecond(),
-          buyer -> hadTicketsBefore(starts.minus(before), buyer));
+    EventMetadata event = visit.findIn(events);
+    Window window = new Window(starts.minus(Duration.ofHours(leadHours(event))), starts);
+    if (now.isBefore(window.opens)) {
+      visit.repeatAt(window.opens);
+      return null;
     }
+    long number = window.eventStarts.getEpochSecond();
+    Predicate<Buyer> wanted = buyer -> hadTicketsBefore(window.opens, buyer);
+    if (!window.equals(reminded)
+        || visit.changedOrders().stream()
+            .anyMatch(order -> notifications.mayNeedReminder(event, order, number, wanted))) {
+      notifications.queueForEvent(event, NotificationService.REMINDER, number, wanted);
+    }
+    return window;
   }
 
   /** A buyer who has just received the tickets needs no reminder. */

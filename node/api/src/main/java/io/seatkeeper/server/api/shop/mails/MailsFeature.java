@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.EventSchedule;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
@@ -42,7 +41,6 @@ public final class MailsFeature extends ApiFeature {
   public MailsFeature(
       ApiContext context,
       EventDetailsStore eventDetails,
-      EventSchedule eventSchedule,
       EventCancellationStore cancellations,
       OrganiserProfileStore profiles,
       PageTexts texts,
@@ -74,7 +72,8 @@ public final class MailsFeature extends ApiFeature {
     EventReminders reminders =
         new EventReminders(
             context.events(),
-            eventSchedule,
+            context.shards(),
+            eventDetails.documents(),
             cancellations,
             personalData,
             notifications,

@@ -226,6 +226,23 @@ public final class NotificationService {
     return told.size() + holders.size();
   }
 
+  /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
+  boolean mayNeedReminder(
+      EventMetadata event, OrderView order, long number, Predicate<Buyer> wanted) {
+    if (!order.annotations().tickets().transfers().isEmpty()) {
+      return true;
+    }
+    StoredBuyer kept =
+        attendsEvent(order, event.number(), false)
+            ? personalData.buyer(event.workspace(), event.group(), order.reference())
+            : null;
+    if (kept == null || kept.buyer().mail().isEmpty() || !wanted.test(kept.buyer())) {
+      return false;
+    }
+    BuyerMail before = kept.buyer().latestMail(REMINDER);
+    return before == null || !isSent(before, number);
+  }
+
   /**
    * The recipients of a message to an event's buyers: one order for each address that has tickets
    * or a reservation for the event. An order that has the message already stands for its address.

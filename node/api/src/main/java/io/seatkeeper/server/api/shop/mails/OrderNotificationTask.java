@@ -133,6 +133,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     backlog = false;
     if (!personalData.isLeader() || !notifications.isMailEnabled()) {
       leading = false;
+      reminders.pause();
       resumedGroups.clear();
       clearChangedOrders();
       outboxSender.stopSending();

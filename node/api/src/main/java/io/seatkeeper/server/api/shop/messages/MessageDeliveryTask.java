@@ -1,47 +1,72 @@
 package io.seatkeeper.server.api.shop.messages;
 
+import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.inventory.watch.EventWatcher;
+import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
+import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.shop.mails.EventMessages.Delivery;
 import io.seatkeeper.server.api.shop.mails.EventMessages.Message;
 import io.seatkeeper.server.api.shop.mails.EventMessages.Stored;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queues the emails of unfinished messages, on the leader of the personal data log. Each buyer's
  * record notes the message, so another node resumes without gaps or repeats.
  */
 final class MessageDeliveryTask {
-  private static final long INTERVAL_MILLIS = 1000;
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
-  /** A round reads every buyer of the event, so a larger audience is read less often. */
-  private static final long PAUSE_NANOS_PER_RECIPIENT = Duration.ofMillis(1).toNanos() / 2;
+  /** A larger audience is read less often. */
+  private static final int RECIPIENTS_PER_MILLI = 2;
+
+  /** How long somebody who joins an audience may go unnoticed while its emails wait. */
+  private static final long CHANGE_DELAY_MILLIS = Duration.ofMinutes(1).toMillis();
 
   private final PersonalDataStore personalData;
+  private final ShardRouter shards;
   private final EventDirectory events;
   private final TimeSource time;
   private final DocumentStore<Stored> store;
   private final NotificationService notifications;
   private final ContactMails contacts;
   private final EventCancellationStore cancellations;
-  private long pausedUntilNanos;
+  private final MailOutbox outbox;
+
+  /**
+   * The last reading of an unfinished message's audience.
+   *
+   * @param pausedUntil the earliest time of the next reading, in wall milliseconds like the others
+   * @param quotaAt when more emails can be queued; {@link Long#MAX_VALUE} if all are
+   * @param waiting the orders whose emails may still be in the outbox
+   */
+  private record Reading(long pausedUntil, long quotaAt, Deque<String> waiting) {}
 
   MessageDeliveryTask(
       PersonalDataStore personalData,
@@ -50,7 +75,9 @@ final class MessageDeliveryTask {
       DocumentStore<Stored> store,
       NotificationService notifications,
       ContactMails contacts,
-      EventCancellationStore cancellations) {
+      EventCancellationStore cancellations,
+      ShardRouter shards) {
+    this.shards = shards;
     this.personalData = personalData;
     this.events = events;
     this.time = time;
@@ -58,11 +85,31 @@ final class MessageDeliveryTask {
     this.notifications = notifications;
     this.contacts = contacts;
     this.cancellations = cancellations;
-    this.pausedUntilNanos = time.nanos();
+    this.outbox = new MailOutbox(personalData, time);
   }
 
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "messages", this::runRound);
+    EventWatcher<Map<String, Reading>> watcher =
+        EventWatcher.onPersonalDataLeader(
+            "messages",
+            shards,
+            personalData,
+            time,
+            Triggers.of(EventMessages.MESSAGES, EventCancellationStore.KIND)
+                .withRecords(PersonalDataStore.ORDER, TicketRecipientStore.KIND, MailOutbox.UNSENT)
+                .withOrders(),
+            this::deliverMessages);
+    return PeriodicTask.every(
+        scheduler,
+        EventWatcher.ROUND_MILLIS,
+        "messages",
+        () -> {
+          if (notifications.isMailEnabled()) {
+            watcher.runRound();
+          } else {
+            watcher.reset();
+          }
+        });
   }
 
   Delivery progress(EventMetadata event, Message message) {
@@ -105,29 +152,58 @@ final class MessageDeliveryTask {
         states.size() - sent - Collections.frequency(states, BuyerMail.WAITING));
   }
 
-  private void runRound() throws InterruptedException {
-    if (!personalData.isLeader()
-        || !notifications.isMailEnabled()
-        || time.nanos() - pausedUntilNanos < 0) {
-      return;
+  /** Returns the readings by message; null if no message is unfinished. */
+  private @Nullable Map<String, Reading> deliverMessages(
+      EventVisit visit, @Nullable Map<String, Reading> before) throws InterruptedException {
+    List<Message> unfinished =
+        store.getResident(visit.workspace(), visit.key()).messages().stream()
+            .filter(message -> message.result() == null)
+            .toList();
+    long due = Long.MAX_VALUE;
+    for (Message message : unfinished) {
+      Reading last = before == null ? null : before.get(message.id());
+      due = Math.min(due, last == null ? 0 : nextReadingMillis(visit, message, last));
     }
-    long recipients = 0;
-    for (DocumentStore.Versioned<Stored> stored : store.list()) {
-      for (Message message : stored.record().messages()) {
-        EventMetadata event =
-            message.result() == null
-                    && !personalData.fences().isFenced(EventDirectory.groupOf(stored.name()))
-                ? events.findOrNull(WorkspaceScope.of(stored.workspace()), stored.name())
-                : null;
-        recipients += event == null ? 0 : deliver(event, message);
+    if (unfinished.isEmpty()) {
+      return null;
+    }
+    if (due > time.millis()) {
+      visit.repeatAt(due);
+      return before;
+    }
+    Map<String, Reading> readings = new HashMap<>();
+    // All at once: otherwise the deadline of one would look like a change to the others.
+    for (Message message : unfinished) {
+      Reading reading = deliver(visit.findIn(events), message);
+      readings.put(message.id(), reading);
+      if (reading.quotaAt != Long.MAX_VALUE) {
+        visit.repeatAt(Math.max(reading.pausedUntil, reading.quotaAt));
       }
     }
-    pausedUntilNanos = time.nanos() + recipients * PAUSE_NANOS_PER_RECIPIENT;
+    return readings;
   }
 
-  private int deliver(EventMetadata event, Message message) throws InterruptedException {
+  /** When to read an audience again, given that something has changed. */
+  private long nextReadingMillis(EventVisit visit, Message message, Reading last) {
+    while (!last.waiting.isEmpty()
+        && !outbox.isQueued(
+            visit.workspace(), visit.group(), message.mailKind(), last.waiting.getFirst())) {
+      last.waiting.removeFirst();
+    }
+    boolean mayBeFinished = last.quotaAt == Long.MAX_VALUE && last.waiting.isEmpty();
+    return mayBeFinished
+        ? last.pausedUntil
+        : Math.clamp(last.quotaAt, last.pausedUntil, last.pausedUntil + CHANGE_DELAY_MILLIS);
+  }
+
+  private Reading deliver(EventMetadata event, Message message) throws InterruptedException {
     Audience audience = audience(event, message);
-    long allowance = remainingHourlyQuota(audience, message);
+    long now = time.millis();
+    LongSummaryStatistics recent = recentMails(audience, message, now);
+    long allowance =
+        message.perHour() == 0
+            ? Long.MAX_VALUE
+            : Math.max(0, message.perHour() - recent.getCount());
     List<StoredBuyer> buyers =
         audience.buyers.stream()
             .filter(kept -> kept.buyer().latestMail(message.mailKind()) == null)
@@ -152,26 +228,29 @@ final class MessageDeliveryTask {
                           each -> each.id().equals(message.id()) ? each.withResult(delivery) : each)
                       .toList()));
     }
-    return audience.size();
+    boolean allQueued = audience.mails(message.mailKind()).count() == audience.size();
+    // A batch may have been left out, so queueing is followed by another reading.
+    long quotaAt = allowance > 0 ? now : recent.getMin() + HOUR_MILLIS;
+    return new Reading(
+        time.millis() + audience.size() / RECIPIENTS_PER_MILLI,
+        allQueued ? Long.MAX_VALUE : quotaAt,
+        audience.buyers.stream()
+            .map(kept -> kept.buyer().order())
+            .collect(Collectors.toCollection(ArrayDeque::new)));
   }
 
   /**
-   * The emails that may be queued now: the hourly limit, less those waiting or sent in the last
-   * hour.
+   * The times of the emails that count towards the hourly limit. Waiting ones count as sent now.
    */
-  private long remainingHourlyQuota(Audience audience, Message message) {
-    if (message.perHour() == 0) {
-      return Long.MAX_VALUE;
-    }
-    long hourAgo = time.millis() - HOUR_MILLIS;
-    long recent =
-        audience
-            .mails(message.mailKind())
-            .filter(
-                mail ->
-                    mail.state().equals(BuyerMail.WAITING)
-                        || Instant.parse(mail.at()).toEpochMilli() > hourAgo)
-            .count();
-    return Math.max(0, message.perHour() - recent);
+  private static LongSummaryStatistics recentMails(Audience audience, Message message, long now) {
+    return audience
+        .mails(message.mailKind())
+        .mapToLong(
+            mail ->
+                mail.state().equals(BuyerMail.WAITING)
+                    ? now
+                    : Instant.parse(mail.at()).toEpochMilli())
+        .filter(at -> at > now - HOUR_MILLIS)
+        .summaryStatistics();
   }
 }

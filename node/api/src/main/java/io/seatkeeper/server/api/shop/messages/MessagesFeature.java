@@ -23,7 +23,8 @@ public final class MessagesFeature extends ApiFeature {
             messages.store(),
             notifications,
             contactMails,
-            cancellations);
+            cancellations,
+            context.shards());
     addRoutes(
         new MessageEndpoints(
                 context.catalogue(),

@@ -1,27 +1,27 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.replication.Shard;
+import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.inventory.watch.EventWatcher;
+import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +29,6 @@ import org.slf4j.LoggerFactory;
 final class AutomaticRefunds {
   private static final Logger LOG = LoggerFactory.getLogger(AutomaticRefunds.class);
 
-  private static final long INTERVAL_MILLIS = 1000;
   private static final int MAX_REFUNDS = 64;
 
   /** The delay before a failed refund is retried. */
@@ -44,7 +43,9 @@ final class AutomaticRefunds {
   private final Semaphore slots = new Semaphore(MAX_REFUNDS);
 
   /** The earliest time of each order's next attempt, by the monotonic clock. */
-  private final Map<OrderName, Long> retryAtNanos = new ConcurrentHashMap<>();
+  private final Map<OrderKey, Long> retryAtNanos = new ConcurrentHashMap<>();
+
+  private final Set<OrderKey> inFlight = ConcurrentHashMap.newKeySet();
 
   AutomaticRefunds(ShardRouter shards, PaymentProcessor payments, TimeSource time) {
     this.shards = shards;
@@ -54,34 +55,27 @@ final class AutomaticRefunds {
 
   /** Refunds the sellers of resold tickets, on each shard's leader. */
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "resale-refunds", this::refundSellers);
+    return EventWatcher.onShardLeaders(
+            "resale-refunds", shards, time, Triggers.of().withOrders(), this::refundSellers)
+        .start(scheduler);
   }
 
-  private void refundSellers() throws InterruptedException {
-
-    for (Shard shard : shards.eventShards()) {
-      if (shard.status().leader()) {
-        for (OrderName seller : shard.read(AutomaticRefunds::sellersToRefund)) {
-          issue(seller);
-        }
+  private @Nullable Boolean refundSellers(EventVisit visit, @Nullable Boolean followed)
+      throws InterruptedException {
+    if (visit.isArchived()
+        || (followed == null && !visit.matches(AutomaticRefunds::mayHaveSellers))) {
+      return null;
+    }
+    for (OrderView order : followed == null ? visit.allOrders() : visit.changedOrders()) {
+      if (isRefundable(order) && OrderService.wasResoldLast(order)) {
+        issue(visit, order);
       }
     }
+    return true;
   }
 
-  private static List<OrderName> sellersToRefund(ShardView view) {
-    List<OrderName> sellers = new ArrayList<>();
-    for (WorkspaceView workspace : view.workspaces()) {
-      for (OrderView order : view.refundsDue(workspace.workspace())) {
-        EventView event =
-            OrderService.wasResoldLast(order) && isRefundable(order)
-                ? view.event(order.event())
-                : null;
-        if (event != null && view.group(order.group()).state() == GroupState.ACTIVE) {
-          sellers.add(new OrderName(event.key(), order.reference()));
-        }
-      }
-    }
-    return sellers;
+  private static boolean mayHaveSellers(ShardView view, EventView event) {
+    return view.revenue(event.event()).refundDue() > 0 || !event.returnOffers().isEmpty();
   }
 
   /** A refund that bounced would do so again, so staff return that money by other means. */
@@ -89,36 +83,42 @@ final class AutomaticRefunds {
     return order.refundDue() > 0 && !PaymentMetrics.hasFailedRefund(order);
   }
 
-  void issue(OrderName order) throws InterruptedException {
-    Long until = retryAtNanos.get(order);
-    if (until != null && until - time.nanos() > 0) {
+  /** Starts a refund unless it must wait, and has the order visited again until it succeeds. */
+  void issue(EventVisit visit, OrderView due) throws InterruptedException {
+    OrderKey key = OrderKey.of(due);
+    Long until = inFlight.contains(key) ? null : retryAtNanos.get(key);
+    long waitMillis = until == null ? 0 : Duration.ofNanos(until - time.nanos()).toMillis();
+    visit.repeatOrderAt(due.reference(), time.millis() + waitMillis);
+    if (waitMillis > 0 || !inFlight.add(key)) {
       return;
     }
+    OrderName order = new OrderName(visit.key(), due.reference());
     slots.acquire();
-    delayRetry(order, RETRY_DELAY);
+    delayRetry(key, RETRY_DELAY);
     Thread.ofVirtual()
         .name("automatic-refund")
         .start(
             () -> {
               try {
                 payments.refund(order);
-                retryAtNanos.remove(order);
+                retryAtNanos.remove(key);
               } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
               } catch (ProblemException e) {
                 if (e.problem().status() < 500) {
-                  delayRetry(order, LONG_RETRY_DELAY);
+                  delayRetry(key, LONG_RETRY_DELAY);
                 }
                 LOG.debug("Could not refund {}; the refund remains due: {}", order, e.getMessage());
               } catch (ShardException e) {
                 LOG.debug("Could not refund {}; will retry: {}", order, e.getMessage());
               } finally {
+                inFlight.remove(key);
                 slots.release();
               }
             });
   }
 
-  private void delayRetry(OrderName order, Duration pause) {
+  private void delayRetry(OrderKey order, Duration pause) {
     retryAtNanos.put(order, time.nanos() + pause.toNanos());
   }
 }

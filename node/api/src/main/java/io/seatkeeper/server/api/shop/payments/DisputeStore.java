@@ -44,7 +44,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,6 +83,7 @@ public final class DisputeStore implements DisputeSink {
   private final EventDirectory events;
   private final EventArchive archive;
   private final DocumentStore<KeptDispute> documents;
+  private final DisputeIndex index;
 
   public DisputeStore(
       ShardRouter shards,
@@ -98,6 +98,7 @@ public final class DisputeStore implements DisputeSink {
     this.time = time;
     this.catalogue = shards.catalogue();
     this.documents = stores.of(KIND);
+    this.index = new DisputeIndex(documents);
   }
 
   public Route route() {
@@ -148,14 +149,7 @@ public final class DisputeStore implements DisputeSink {
 
   /** The references of a placement group's orders with a dispute that the organiser has not won. */
   public Set<String> disputedOrders(String workspace, String group) {
-    return documents.list(workspace).values().stream()
-        .map(DocumentStore.Versioned::record)
-        .filter(
-            kept ->
-                !kept.state().equals(stateName(Dispute.State.WON))
-                    && EventDirectory.groupOf(kept.event()).equals(group))
-        .map(KeptDispute::order)
-        .collect(Collectors.toSet());
+    return index.disputedOrders(workspace, group);
   }
 
   record LostDispute(OrderName order, Dispute dispute) {}
@@ -187,10 +181,7 @@ public final class DisputeStore implements DisputeSink {
 
   /** Counts the disputes that await a response, in all workspaces. */
   long countOpen() {
-    return catalogue.read(ShardView::workspaces).stream()
-        .flatMap(workspace -> documents.list(workspace.workspace()).values().stream())
-        .filter(document -> document.record().state().equals(stateName(Dispute.State.OPEN)))
-        .count();
+    return index.countOpen();
   }
 
   @Override
@@ -228,7 +219,7 @@ public final class DisputeStore implements DisputeSink {
         answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString());
   }
 
-  private static String stateName(Dispute.State state) {
+  static String stateName(Dispute.State state) {
     return state.name().toLowerCase(Locale.ROOT);
   }
 

@@ -1,31 +1,21 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Command.SetSaleState;
-import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.state.Archive;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.inventory.context.EventDirectory;
-import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.inventory.watch.EventWatcher;
+import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.payment.OrderName;
-import io.seatkeeper.server.scheduling.PeriodicTask;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,97 +25,67 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventCancellationTask {
 
-  private static final long INTERVAL_MILLIS = 1000;
-
   /** Orders cancelled per round, limited so that other sales are not delayed. */
   private static final int BATCH = 500;
 
   private final ShardRouter shards;
+  private final TimeSource time;
   private final EventCancellationStore store;
   private final AutomaticRefunds refunds;
 
-  /** By event: the archive in which nothing was left to do, which need not be read again. */
-  private final Map<String, Archive> finished = new HashMap<>();
-
   EventCancellationTask(
-      ShardRouter shards, EventCancellationStore store, AutomaticRefunds refunds) {
+      ShardRouter shards, EventCancellationStore store, AutomaticRefunds refunds, TimeSource time) {
+    this.time = time;
     this.shards = shards;
     this.store = store;
     this.refunds = refunds;
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "call-off-keeper", this::runRound);
+    return EventWatcher.onShardLeaders(
+            "call-off-keeper",
+            shards,
+            time,
+            Triggers.of(EventCancellationStore.KIND).withOrders(),
+            this::cancelAndRefundOrders)
+        .start(scheduler);
   }
 
-  private void runRound() throws InterruptedException {
-    List<Versioned<CalledOff>> cancellations = store.list();
-    for (Shard shard : cancellations.isEmpty() ? List.<Shard>of() : shards.eventShards()) {
-      for (Versioned<CalledOff> cancellation : cancellations) {
-        if (shard.status().leader()) {
-          PeriodicTask.runLoggingFailure(
-              "call-off-keeper",
-              () ->
-                  cancelAndRefundOrders(
-                      shard,
-                      WorkspaceScope.of(cancellation.workspace()),
-                      cancellation.name(),
-                      cancellation.record()));
-        }
-      }
-    }
-  }
-
-  private void cancelAndRefundOrders(
-      Shard shard, WorkspaceScope scope, String event, CalledOff cancellation)
+  /** Commands are not awaited: the next round checks whether they have taken effect. */
+  private @Nullable CalledOff cancelAndRefundOrders(EventVisit visit, @Nullable CalledOff before)
       throws InterruptedException {
-    String name = ArchiveCommand.nameOfGroup(EventDirectory.groupOf(event));
-    Archive archive = shard.read(view -> view.indexes().archive(name));
-    if (archive != null && archive.equals(finished.get(event))) {
-      return;
+    CalledOff cancellation = store.find(visit.workspace(), visit.key());
+    if (cancellation == null) {
+      return null;
     }
-    RemainingWork work = shard.read(view -> RemainingWork.of(view, scope.findEvent(view, event)));
-    if (archive != null && work.closed && work.steps.isEmpty()) {
-      finished.put(event, archive);
+    if (visit.matches((_, event) -> event.sale().state() != SaleState.CLOSED)) {
+      var _ =
+          visit.shard().submit(Request.unkeyed(new SetSaleState(visit.number(), SaleState.CLOSED)));
+      visit.repeatAt(EventVisit.NEXT_ROUND);
     }
-    if (!work.closed) {
-      var _ = shard.submit(Request.unkeyed(new SetSaleState(work.number, SaleState.CLOSED)));
-    }
-    for (OrderCommand step : work.steps) {
-      var _ = shard.submit(Request.unkeyed(step));
-    }
-    if (cancellation.returnMoney()) {
-      for (String order : work.due) {
-        refunds.issue(new OrderName(event, order));
+    List<OrderView> orders =
+        cancellation.equals(before) ? visit.changedOrders() : visit.allOrders();
+    releasePlaces(visit, orders);
+    for (OrderView order : orders) {
+      if (cancellation.returnMoney() && AutomaticRefunds.isRefundable(order)) {
+        refunds.issue(visit, order);
       }
     }
+    return cancellation;
   }
 
-  /**
-   * The remaining work for a cancelled event.
-   *
-   * @param steps the commands that release its orders' places
-   * @param due the orders with a refund due
-   */
-  private record RemainingWork(
-      int number, boolean closed, List<OrderCommand> steps, List<String> due) {
-    static final RemainingWork NOTHING = new RemainingWork(0, true, List.of(), List.of());
-
-    static RemainingWork of(ShardView view, @Nullable EventView event) {
-      if (event == null || view.group(event.group()).state() != GroupState.ACTIVE) {
-        return NOTHING;
+  private void releasePlaces(EventVisit visit, List<OrderView> orders) {
+    long now = time.millis();
+    int steps = 0;
+    for (OrderView order : orders) {
+      OrderCommand step = OrderOperations.removalCommand(order, visit.number());
+      if (step != null) {
+        int round = steps++ / BATCH;
+        if (round == 0) {
+          var _ = visit.shard().submit(Request.unkeyed(step));
+        }
+        visit.repeatOrderAt(order.reference(), now + round * EventWatcher.ROUND_MILLIS);
       }
-      int number = event.event();
-      List<OrderView> its = view.orders(number);
-      return new RemainingWork(
-          number,
-          event.sale().state() == SaleState.CLOSED,
-          its.stream()
-              .map(order -> OrderOperations.removalCommand(order, number))
-              .filter(Objects::nonNull)
-              .limit(BATCH)
-              .toList(),
-          its.stream().filter(AutomaticRefunds::isRefundable).map(OrderView::reference).toList());
     }
   }
 }

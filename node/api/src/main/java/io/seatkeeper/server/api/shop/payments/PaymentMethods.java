@@ -31,7 +31,10 @@ import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -110,6 +113,18 @@ public final class PaymentMethods {
   /** Whether buyers pay on the event's page, and none of its methods is possible any more. */
   public boolean haveAllClosed(EventMetadata event, Instant now) {
     return allowsPayLater(event) && availableMethods(event, now).isEmpty();
+  }
+
+  /** The earliest time at which a method may open or close; {@link Instant#MAX} for never. */
+  public Instant nextChange(EventMetadata event, Instant now) {
+    if (!allowsPayLater(event)) {
+      return Instant.MAX;
+    }
+    ZoneId zone = eventTimes(event).zone();
+    Instant midnight = now.atZone(zone).toLocalDate().plusDays(1).atStartOfDay(zone).toInstant();
+    return Stream.of(Way.TRANSFER, Way.COUNTER)
+        .flatMap(way -> Stream.ofNullable(paymentDeadline(event, way, now)))
+        .reduce(midnight, BinaryOperator.minBy(Comparator.naturalOrder()));
   }
 
   String timeZone(EventMetadata metadata) {

@@ -108,7 +108,8 @@ public final class PaymentsFeature extends ApiFeature {
     schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);
     AutomaticRefunds refunds = new AutomaticRefunds(context.shards(), payments, context.time());
     schedule(refunds::start);
-    schedule(new EventCancellationTask(context.shards(), cancellations, refunds)::start);
+    schedule(
+        new EventCancellationTask(context.shards(), cancellations, refunds, context.time())::start);
     PaymentMetrics.register(context.metrics(), payments, paymentReconciler);
     PaymentMetrics.register(context.metrics(), context.shards(), disputes);
   }

@@ -18,15 +18,14 @@ import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the time of an offer only while it can be bought, and tells its fan when it begins and when
- * it is lost. For one thread.
+ * it is lost.
  */
 final class OfferNotifications {
 
@@ -41,13 +40,12 @@ final class OfferNotifications {
   private final CheckoutGuard checkoutGuard;
   private final EventCancellationStore cancellations;
   private final MailOutbox outbox;
-  private final Map<Integer, LastRound> lastRounds = new HashMap<>();
 
   /**
    * An event in its last round, with the entries that had offers. Without one, all contacts are
    * read.
    */
-  private record LastRound(List<Long> entries, boolean cancelled) {}
+  record LastRound(List<Long> entries, boolean cancelled) {}
 
   OfferNotifications(
       PersonalDataStore personalData,
@@ -67,18 +65,13 @@ final class OfferNotifications {
     this.outbox = new MailOutbox(personalData, time);
   }
 
-  /** Drops the state of all other events. */
-  void retainEvents(Set<Integer> events) {
-    lastRounds.keySet().retainAll(events);
-  }
-
-  void advanceOffers(EventMetadata event) throws InterruptedException {
+  @Nullable LastRound advanceOffers(EventMetadata event, @Nullable LastRound before)
+      throws InterruptedException {
     long cancelledAt = cancellations.cancelledAtMillis(event);
     boolean cancelled = cancelledAt != Long.MAX_VALUE;
     if (cancelledAt < time.millis() - NotificationService.MAX_NOTICE_AGE.toMillis()) {
-      return;
+      return null;
     }
-    LastRound before = lastRounds.remove(event.number());
     List<Long> offers =
         lists.readEvent(event, (_, seen) -> seen.waitingList().offers()).stream()
             .map(WaitingListEntry::id)
@@ -108,7 +101,7 @@ final class OfferNotifications {
       }
     }
     ResaleTask.applyInBatches(personalData, emails.stream());
-    lastRounds.put(event.number(), new LastRound(next, cancelled));
+    return new LastRound(next, cancelled);
   }
 
   /** Takes an entry's next step, and returns the changes that queue its email. */

@@ -1,15 +1,18 @@
 package io.seatkeeper.server.api.shop.resale;
 
 import io.seatkeeper.core.order.TicketHistory;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
@@ -19,10 +22,12 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,19 +131,51 @@ final class RecipientNotifications implements ContactMails.Audience {
   }
 
   /**
-   * Queues the emails that the tickets of some orders need now, and erases recipients who have
-   * passed theirs on.
+   * Follows an event once its group has recipients.
+   *
+   * @param waiting the orders in which an erasure waits for its email; the result replaces them
+   */
+  @Nullable Set<String> updateRecipients(EventVisit visit, @Nullable Set<String> waiting)
+      throws InterruptedException {
+    Set<String> references =
+        waiting != null
+            ? waiting
+            : recipients.findByGroup(visit.workspace(), visit.group()).stream()
+                .map(stored -> stored.recipient().reference())
+                .collect(Collectors.toSet());
+    if (visit.isArchived() || (waiting == null && references.isEmpty())) {
+      return null;
+    }
+    Set<String> stillWaiting = new HashSet<>();
+    Set<String> unchecked =
+        Stream.concat(visit.findOrders(references).stream(), visit.changedOrders().stream())
+            .map(OrderView::reference)
+            .collect(Collectors.toCollection(LinkedHashSet::new));
+    for (String reference : List.copyOf(unchecked)) {
+      PeriodicTask.runLoggingFailure(
+          "resale",
+          () -> {
+            if (!updateOrder(visit, reference)) {
+              stillWaiting.add(reference);
+            }
+            unchecked.remove(reference);
+          });
+    }
+    unchecked.forEach(failed -> visit.repeatOrderAt(failed, EventVisit.NEXT_ROUND));
+    return stillWaiting;
+  }
+
+  /**
+   * Queues the emails that the tickets of an order need now, and erases recipients who have passed
+   * theirs on.
    *
    * @return false while an erasure waits for its email
    */
-  boolean updateRecipients(ChangedOrders.Scope scope) throws InterruptedException {
-    String reference = scope.reference();
+  private boolean updateOrder(EventVisit visit, String reference) throws InterruptedException {
     Set<List<Object>> notified = new HashSet<>();
     boolean done = true;
     for (StoredRecipient stored :
-        reference == null
-            ? recipients.findByGroup(scope.workspace(), scope.group())
-            : recipients.findByOrder(scope.workspace(), scope.group(), reference)) {
+        recipients.findByOrder(visit.workspace(), visit.group(), reference)) {
       LoadedOrder order = transfers.orderOf(stored);
       if (order != null && hasPassedOn(order.order().annotations().tickets(), stored.recipient())) {
         done &= notifyThenErase(stored);

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.resale;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
@@ -24,6 +25,7 @@ import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.api.shop.tickets.TicketService;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
+import java.util.List;
 
 /** The routes, emails and task of waiting lists, returns and transfers. */
 public final class ResaleFeature extends ApiFeature {
@@ -135,7 +137,8 @@ public final class ResaleFeature extends ApiFeature {
                     contacts,
                     limits,
                     cancellations),
-                retention)
+                retention,
+                () -> List.of(context.mail().isEnabled(), context.pageSale().test(Mode.LIVE)))
             ::start);
   }
 }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.resale;
 import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.waitinglist.WaitingListView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
@@ -11,26 +12,35 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.inventory.watch.EventWatcher;
+import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.payments.DisputeStore;
+import io.seatkeeper.server.api.shop.payments.PaymentMethods;
+import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
+import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The background work of waiting lists, returns and transfers, on the leader of the personal data
  * log. Each step follows from stored state, so another node resumes without gaps or repeats.
  */
 final class ResaleTask {
-  private static final long INTERVAL_MILLIS = 1000;
   private static final long RETENTION_ROUNDS = 60;
   private static final int BATCH = 200;
 
@@ -47,11 +57,12 @@ final class ResaleTask {
   private final RecipientNotifications recipients;
   private final BuyerRetentionPolicy retention;
   private final OfferNotifications offers;
-  private final ChangedOrders changedOrders = new ChangedOrders();
-  private final Map<Integer, Long> tierChanges = new HashMap<>();
-  private Map<Integer, Instant> retainedUntil = new HashMap<>();
+  private final Supplier<?> nodeSettings;
   private long rounds;
 
+  /**
+   * @param nodeSettings the settings of mail and payments on which offers depend
+   */
   ResaleTask(
       ShardRouter shards,
       PersonalDataStore personalData,
@@ -62,7 +73,8 @@ final class ResaleTask {
       ReturnService returns,
       RecipientNotifications recipients,
       OfferNotifications offers,
-      BuyerRetentionPolicy retention) {
+      BuyerRetentionPolicy retention,
+      Supplier<?> nodeSettings) {
     this.shards = shards;
     this.personalData = personalData;
     this.eventDirectory = eventDirectory;
@@ -73,121 +85,125 @@ final class ResaleTask {
     this.recipients = recipients;
     this.offers = offers;
     this.retention = retention;
+    this.nodeSettings = nodeSettings;
   }
 
-  /** The state of an event at the start of a round. */
-  private record ResaleState(
-      int number, String workspace, String key, boolean hasList, List<ReturnIndex.Offer> returns) {
-
-    static ResaleState of(EventView event) {
-      WaitingListView list = event.waitingList();
-      return new ResaleState(
-          event.event(),
-          event.workspace(),
-          event.key(),
-          list.header().joins() > 0 || list.header().mode() != Mode.CLOSED,
-          event.returnOffers());
-    }
-  }
+  /**
+   * @param tierChange the latest start or end of a tier for which places were reallocated
+   */
+  private record OfferState(long tierChange, OfferNotifications.@Nullable LastRound lastRound) {}
 
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "resale", this::runRound);
+    EventWatcher<OfferState> offerWatcher =
+        watch(
+            Triggers.of(
+                    ResalePolicy.KIND,
+                    EventDetailsStore.KIND,
+                    EventCancellationStore.KIND,
+                    PromoCodeStore.KIND,
+                    PaymentMethods.KIND,
+                    ScanStore.KIND,
+                    DisputeStore.KIND)
+                .withRecords(WaitingContacts.KIND, MailOutbox.UNSENT)
+                .withOrders(),
+            this::updateOffers);
+    EventWatcher<Set<String>> recipientWatcher =
+        watch(
+            Triggers.of().withRecords(TicketRecipientStore.KIND, MailOutbox.UNSENT).withOrders(),
+            recipients::updateRecipients);
+    EventWatcher<Instant> retentionWatcher =
+        watch(Triggers.of(EventDetailsStore.KIND), this::updateRetention);
+    return PeriodicTask.every(
+        scheduler,
+        EventWatcher.ROUND_MILLIS,
+        "resale",
+        () -> {
+          offerWatcher.resetIfChanged(nodeSettings.get());
+          offerWatcher.runRound();
+          recipientWatcher.runRound();
+          if (!personalData.isLeader()) {
+            retentionWatcher.reset();
+          } else if (++rounds % RETENTION_ROUNDS == 0) {
+            retentionWatcher.resetIfChanged(
+                shards.catalogue().read(ShardView::workspaces).stream()
+                    .map(each -> retention.rule(each.workspace()))
+                    .toList());
+            retentionWatcher.runRound();
+          }
+        });
   }
 
-  private void runRound() throws InterruptedException {
-    if (!personalData.isLeader()) {
-      offers.retainEvents(Set.of());
-      return;
-    }
-    List<ResaleState> events =
-        shards.eventShards().stream()
-            .flatMap(
-                shard ->
-                    shard
-                        .read(
-                            view ->
-                                view.residentEvents().stream()
-                                    .filter(event -> !event.deleted())
-                                    .map(ResaleState::of)
-                                    .toList())
-                        .stream())
-            .toList();
-    Set<Integer> numbers = events.stream().map(ResaleState::number).collect(Collectors.toSet());
-    offers.retainEvents(numbers);
-    tierChanges.keySet().retainAll(numbers);
-    for (ResaleState seen : events) {
-      if (seen.hasList || !seen.returns.isEmpty()) {
-        PeriodicTask.runLoggingFailure(
-            "resale",
-            () ->
-                processEvent(
-                    eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key), seen));
-      }
-    }
-    updateRecipients();
-    if (++rounds % RETENTION_ROUNDS == 0) {
-      updateRetention(events);
-    }
+  private <S> EventWatcher<S> watch(Triggers triggers, EventWatcher.Handler<S> handler) {
+    return EventWatcher.onPersonalDataLeader(
+        "resale", shards, personalData, time, triggers, handler);
   }
 
-  private void updateRecipients() throws InterruptedException {
-    shards.eventShards().forEach(changedOrders::collect);
-    for (ChangedOrders.Scope scope : changedOrders.pendingScopes()) {
-      PeriodicTask.runLoggingFailure(
-          "resale",
-          () -> {
-            if (recipients.updateRecipients(scope)) {
-              changedOrders.markDone(scope);
-            }
-          });
-    }
+  private static boolean hasListOrReturns(EventView event) {
+    WaitingListView list = event.waitingList();
+    return list.header().joins() > 0
+        || list.header().mode() != Mode.CLOSED
+        || !event.returnOffers().isEmpty();
   }
 
-  private void processEvent(EventMetadata event, ResaleState seen) throws InterruptedException {
+  private @Nullable OfferState updateOffers(EventVisit visit, @Nullable OfferState before)
+      throws InterruptedException {
+    if (visit.isArchived() || !visit.matches((_, seen) -> hasListOrReturns(seen))) {
+      return null;
+    }
+    EventMetadata event = visit.findIn(eventDirectory);
+    // First, so that a deadline that passes during the visit is not missed.
+    visit.repeatAt(lists.nextSettingsChange(event, time.instant()));
     lists.applySettings(event);
-    if (!seen.returns.isEmpty()) {
-      returns.withdrawUnsellable(event, seen.returns);
+    List<ReturnIndex.Offer> offered = lists.readEvent(event, (_, seen) -> seen.returnOffers());
+    if (!offered.isEmpty()) {
+      returns.withdrawUnsellable(event, offered);
     }
-    reallocateOnTierChange(event);
-    offers.advanceOffers(event);
+    // The engine does not notice that a tier has started or ended by its date.
+    long tierChange = trackTierChanges(visit, event);
+    if (tierChange != (before == null ? 0 : before.tierChange)) {
+      lists.reallocate(event);
+    }
+    return new OfferState(
+        tierChange, offers.advanceOffers(event, before == null ? null : before.lastRound));
   }
 
-  /** The engine does not notice that a tier has started or ended by its date. */
-  private void reallocateOnTierChange(EventMetadata event) throws InterruptedException {
+  /** Returns the latest start or end of a tier, and repeats the visit at the next. */
+  private long trackTierChanges(EventVisit visit, EventMetadata event) {
     long passed = time.millis() - CLOCK_SKEW_MILLIS;
-    long latest =
+    // Offers are priced by the log's time, which stands still while the log is idle.
+    long settled =
+        lists.readEvent(
+            event,
+            (view, seen) ->
+                seen.waitingList().offers().isEmpty()
+                    ? passed
+                    : Math.min(passed, view.wallMillis()));
+    long[] changes =
         lists.readEvent(event, (_, seen) -> seen.prices()).ticketTypes().stream()
             .flatMapToLong(
                 type -> LongStream.of(type.tier().fromWallMillis(), type.tier().untilWallMillis()))
-            .filter(at -> at <= passed)
-            .max()
-            .orElse(0);
-    if (latest != tierChanges.getOrDefault(event.number(), 0L)) {
-      lists.reallocate(event);
-      tierChanges.put(event.number(), latest);
-    }
+            .toArray();
+    LongStream.of(changes)
+        .filter(at -> at > settled && at != Long.MAX_VALUE)
+        .min()
+        .ifPresent(visit::repeatAt);
+    return LongStream.of(changes).filter(at -> at <= passed).max().orElse(0);
   }
 
   /** Keeps addresses for as long as buyers' data, also after the event is rescheduled. */
-  private void updateRetention(List<ResaleState> events) throws InterruptedException {
-    Map<Integer, Instant> ends = new HashMap<>();
-    for (ResaleState seen : events) {
-      Instant end = retention.retentionEnd(seen.workspace, seen.key);
-      if (end != null
-          && end.isAfter(time.instant())
-          && !personalData.fences().isFenced(EventDirectory.groupOf(seen.key))) {
-        if (!end.equals(retainedUntil.get(seen.number))) {
-          EventMetadata event = eventDirectory.find(WorkspaceScope.of(seen.workspace), seen.key);
-          applyInBatches(
-              personalData,
-              Stream.concat(
-                  contacts.retentionChanges(event, end.toEpochMilli()),
-                  recipients.retentionChanges(event, end.toEpochMilli())));
-        }
-        ends.put(seen.number, end);
-      }
+  private @Nullable Instant updateRetention(EventVisit visit, @Nullable Instant before)
+      throws InterruptedException {
+    Instant end =
+        visit.isArchived() ? null : retention.retentionEnd(visit.workspace(), visit.key());
+    if (end != null && end.isAfter(time.instant()) && !end.equals(before)) {
+      EventMetadata event = visit.findIn(eventDirectory);
+      applyInBatches(
+          personalData,
+          Stream.concat(
+              contacts.retentionChanges(event, end.toEpochMilli()),
+              recipients.retentionChanges(event, end.toEpochMilli())));
     }
-    retainedUntil = ends;
+    return end;
   }
 
   /** The batch size is even, so that an email and its contact's update are written together. */

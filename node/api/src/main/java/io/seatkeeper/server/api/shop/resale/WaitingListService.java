@@ -191,6 +191,13 @@ final class WaitingListService {
     return mode == Mode.OPEN && !canBePaid(event) ? Mode.PAUSED : mode;
   }
 
+  /** The next time at which the event's effective settings may change by themselves. */
+  Instant nextSettingsChange(EventMetadata event, Instant now) {
+    Instant closes = policy.currentSettings(event).closes();
+    Instant payment = methods.nextChange(event, now);
+    return closes.isAfter(now) && closes.isBefore(payment) ? closes : payment;
+  }
+
   boolean canBePaid(EventMetadata event) {
     return !methods.haveAllClosed(event, time.instant())
         || PromoCodeStore.pricesOf(event).prices().stream().allMatch(price -> price.amount() == 0);
