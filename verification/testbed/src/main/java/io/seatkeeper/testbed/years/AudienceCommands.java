@@ -6,9 +6,11 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
@@ -21,6 +23,9 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.shop.payments.DisputeBodies.KeptDispute;
+import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import io.seatkeeper.server.http.ServerConfig;
@@ -34,12 +39,12 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -49,8 +54,8 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
 /**
- * The part of a history that is too large for HTTP: orders, buyers and scans. It submits the
- * commands that the API would, straight to the logs.
+ * The part of a history that is too large for HTTP: orders, buyers, scans, returns and disputes. It
+ * submits the commands that the API would, straight to the logs.
  */
 final class AudienceCommands {
   private static final String WORKSPACE = ServerConfig.WORKSPACE;
@@ -71,7 +76,7 @@ final class AudienceCommands {
   private final SplittableRandom random = new SplittableRandom(1);
 
   /** The rounds that are sold and not scanned yet, oldest first. */
-  private final Queue<List<Purchase>> awaitingEntry = new ArrayDeque<>();
+  private final Deque<List<Purchase>> awaitingEntry = new ArrayDeque<>();
 
   /**
    * @param position counts the event's orders from 0
@@ -110,6 +115,50 @@ final class AudienceCommands {
       submit(batch, each -> personalData.submitChanges(List.of(storeBuyer(each.purchase()))));
     }
     awaitingEntry.add(purchases.stream().map(NamedPurchase::purchase).toList());
+  }
+
+  /** Offers one ticket of each event of the latest round for return. */
+  void offerReturns() throws IOException, InterruptedException, ExecutionException {
+    submit(
+        awaitingEntry.getLast().stream().filter(each -> each.position() == 0).toList(),
+        each -> shard.submit(Request.unkeyed(offerReturn(each))));
+  }
+
+  /** Disputes payments of the latest round, except the sellers', whose offers that would end. */
+  void disputePayments(int max) throws IOException, InterruptedException, ExecutionException {
+    submit(
+        awaitingEntry.getLast().stream().filter(each -> each.position() > 0).limit(max).toList(),
+        each -> shard.submit(Request.unkeyed(storeDispute(each))));
+  }
+
+  private static Command offerReturn(Purchase purchase) {
+    return new OrderCommand.ChangeTicket(
+        purchase.seats().event(),
+        purchase.reference(),
+        TicketAction.OFFER_RETURN,
+        purchase.seats().object(0),
+        0,
+        "adult",
+        0,
+        0);
+  }
+
+  private static Command storeDispute(Purchase purchase) {
+    PlannedEvent event = purchase.event();
+    return DocumentStore.replaceCommand(
+        WORKSPACE,
+        DisputeStore.KIND.prefix() + paymentId(purchase),
+        KeptDispute.class,
+        new KeptDispute(
+            event.key(),
+            purchase.reference(),
+            paymentId(purchase),
+            "answered",
+            "fraudulent",
+            4_320,
+            "EUR",
+            event.starts().toString(),
+            null));
   }
 
   /** Scans every ticket of the oldest round that has no scans yet. */

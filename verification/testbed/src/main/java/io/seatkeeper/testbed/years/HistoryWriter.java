@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
@@ -26,6 +27,8 @@ final class HistoryWriter {
 
   /** A group that has changed within a day is not archived. Idempotency keys last as long. */
   private static final Duration QUIET = Duration.ofDays(1).plusHours(1);
+
+  private static final int DISPUTES_A_ROUND = 5;
 
   private final Node node;
   private final YearsClock clock;
@@ -53,7 +56,7 @@ final class HistoryWriter {
     organiser.openVenue();
     for (int round = 0; round <= plan.soldRounds(); round++) {
       clock.advanceTo(plan.soldAt(round));
-      clock.await("The personal data log did not open", () -> node.personalData().isOpen() ? 0 : 1);
+      awaitPersonalData();
       int over = round - plan.rate().roundsAhead() - 1;
       if (over >= 0) {
         audience.scanTickets();
@@ -64,6 +67,8 @@ final class HistoryWriter {
         // As late as possible, so that it indexes the last round while this one is prepared.
         PageRequests.awaitReadModel(client);
         audience.buy(round);
+        audience.offerReturns();
+        audience.disputePayments(DISPUTES_A_ROUND);
       }
       if (over >= 0) {
         awaitClosedSales(plan.events(over));
@@ -73,8 +78,46 @@ final class HistoryWriter {
         reportProgress(over + 1, Duration.ofNanos(System.nanoTime() - began));
       }
     }
+    cancelFirstEvent(organiser, plan.soldRounds() - 1);
     settle();
     reportProgress(plan.pastRounds(), Duration.ofNanos(System.nanoTime() - began));
+  }
+
+  /**
+   * Sells two rounds, and lets no time pass.
+   *
+   * @param withReturns adds open returns and disputes to the first, and cancels an event of the
+   *     second
+   */
+  void sell(boolean withReturns) throws IOException, InterruptedException, ExecutionException {
+    OrganiserRequests organiser = new OrganiserRequests(client, plan);
+    AudienceCommands audience = new AudienceCommands(node, plan);
+    organiser.openVenue();
+    awaitPersonalData();
+    organiser.putOnSale(0);
+    organiser.putOnSale(1);
+    audience.buy(1);
+    audience.buy(0);
+    if (withReturns) {
+      audience.offerReturns();
+      audience.disputePayments(IdleReturnsBench.DISPUTES);
+      cancelFirstEvent(organiser, 1);
+    }
+    PageRequests.awaitReadModel(client);
+  }
+
+  private void cancelFirstEvent(OrganiserRequests organiser, int round)
+      throws IOException, InterruptedException {
+    PlannedEvent event = plan.events(round).getFirst();
+    organiser.cancel(event);
+    int number =
+        node.shard().read(view -> Objects.requireNonNull(view.eventByKey(event.key())).event());
+    clock.await(
+        "The cancelled event still has orders",
+        () ->
+            node.shard().read(view -> view.orders(number)).stream()
+                .filter(order -> order.state().isBooked())
+                .count());
   }
 
   /** Ends every history in the same condition: no work is pending, and no log is left to replay. */
@@ -105,7 +148,9 @@ final class HistoryWriter {
         });
   }
 
-  /** Closing a sale changes its group, so a late one would postpone the archiving. */
+  /**
+   * Closing a sale or its returns changes its group, so a late one would postpone the archiving.
+   */
   private void awaitClosedSales(List<PlannedEvent> events)
       throws IOException, InterruptedException {
     Set<String> keys = events.stream().map(PlannedEvent::key).collect(Collectors.toSet());
@@ -116,7 +161,11 @@ final class HistoryWriter {
 
   private static long countOpenSales(ShardView view, Set<String> keys) {
     return view.residentEvents().stream()
-        .filter(event -> keys.contains(event.key()) && event.sale().state() != SaleState.CLOSED)
+        .filter(
+            event ->
+                keys.contains(event.key())
+                    && (event.sale().state() != SaleState.CLOSED
+                        || !event.returnOffers().isEmpty()))
         .count();
   }
 
@@ -151,5 +200,9 @@ final class HistoryWriter {
             elapsed.toSeconds(),
             node.shard().read(ShardView::eventCount),
             node.shard().read(ShardView::orderCount)));
+  }
+
+  private void awaitPersonalData() throws IOException, InterruptedException {
+    clock.await("The personal data log did not open", () -> node.personalData().isOpen() ? 0 : 1);
   }
 }

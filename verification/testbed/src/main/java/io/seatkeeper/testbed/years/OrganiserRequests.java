@@ -80,6 +80,11 @@ final class OrganiserRequests {
     }
   }
 
+  /** No provider knows the history's payments, so the refunds remain due. */
+  void cancel(PlannedEvent event) throws IOException, InterruptedException {
+    client.put(event.path() + "/calling-off", JsonObject.of("returnMoney", false));
+  }
+
   /** Closes the open tills and opens new ones. */
   void changeTills() throws IOException, InterruptedException {
     for (String till : openTills) {
@@ -118,6 +123,7 @@ final class OrganiserRequests {
             .put("included", true)
             .put("tickets", new JsonObject().put("percent", "13"))
             .put("fees", new JsonObject().put("percent", "20")));
+    client.put(event.path() + "/resale", JsonObject.of("returns", true));
     return client.put(event.path() + "/show", details);
   }
 

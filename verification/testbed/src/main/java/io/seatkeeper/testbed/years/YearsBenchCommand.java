@@ -32,16 +32,20 @@ import picocli.CommandLine.Option;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:every cost is within 1.5 times that of a tenth of the history",
+      "0:every cost is within 1.5 times that of a tenth of the history; for returns, 1.2 times",
       "1:a cost grows by more",
       "2:invalid usage, or a node failed"
     })
 public final class YearsBenchCommand implements Callable<Integer> {
+  private static final String RETURNS = "returns";
+
   @Option(
       names = "--scenario",
       split = ",",
       defaultValue = "theatre,cinema,arena",
-      description = "Which histories to measure (default: ${DEFAULT-VALUE}).")
+      description =
+          "Which histories to measure (default: ${DEFAULT-VALUE}). 'returns' compares only idle"
+              + " CPU, with open returns in 100 events and with none.")
   private List<String> scenarios = List.of();
 
   @Option(
@@ -101,10 +105,22 @@ public final class YearsBenchCommand implements Callable<Integer> {
     }
     boolean ok = true;
     for (Scenario scenario :
-        scenarios.stream().map(YearsBenchCommand::parseScenario).distinct().toList()) {
+        scenarios.stream()
+            .filter(name -> !name.equalsIgnoreCase(RETURNS))
+            .map(YearsBenchCommand::parseScenario)
+            .distinct()
+            .toList()) {
       YearsReport report = measure(scenario);
       System.out.println(report.text() + System.lineSeparator());
       ok &= report.ok();
+    }
+    if (scenarios.stream().anyMatch(RETURNS::equalsIgnoreCase)) {
+      ok &=
+          inFolder(
+              RETURNS,
+              (folder, cleanup) ->
+                  IdleReturnsBench.measure(
+                      Duration.ofSeconds(seconds), folder, cleanup, System.out::println));
     }
     return ok ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
@@ -115,7 +131,8 @@ public final class YearsBenchCommand implements Callable<Integer> {
         return scenario;
       }
     }
-    throw new CommandException(ExitCode.USAGE, "--scenario must be theatre, cinema or arena.");
+    throw new CommandException(
+        ExitCode.USAGE, "--scenario must be theatre, cinema, arena or returns.");
   }
 
   private YearsReport measure(Scenario scenario) throws InterruptedException {
@@ -124,12 +141,23 @@ public final class YearsBenchCommand implements Callable<Integer> {
     HistoryPlan plan = new HistoryPlan(scenario, percent, pictureKb * 1024, rounds, start);
     Duration idle = Duration.ofSeconds(seconds);
     YearsBench.Options options = new YearsBench.Options(restarts, idle, idle.dividedBy(10));
+    return inFolder(
+        plan.name(),
+        (folder, cleanup) ->
+            new YearsBench(options, cleanup, System.out::println).measure(plan, folder));
+  }
+
+  private interface Measurement<T> {
+    T run(Path folder, ShutdownCleanup cleanup) throws IOException, InterruptedException;
+  }
+
+  private <T> T inFolder(String name, Measurement<T> measurement) throws InterruptedException {
     try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
       Path folder =
           keep == null
               ? cleanup.add(TemporaryFolder.create("seatkeeper-years-")).path()
-              : keep.resolve(plan.name());
-      return new YearsBench(options, cleanup, System.out::println).measure(plan, folder);
+              : keep.resolve(name);
+      return measurement.run(folder, cleanup);
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
     }

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.years;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -28,6 +29,12 @@ import org.jspecify.annotations.Nullable;
 final class YearsNode {
   /** Followed by a plan. Its result is the clock's offset at the end of the history. */
   static final String WRITE = "write ";
+
+  /** Followed by whether to add returns. Sells the events of {@link IdleReturnsBench}. */
+  static final String SELL = "sell ";
+
+  /** Its result is the number of events with open returns. */
+  static final String RETURNS = "returns";
 
   /** Followed by a duration. */
   static final String ADVANCE = "advance ";
@@ -70,16 +77,28 @@ final class YearsNode {
     }
     URI url = URI.create("http://" + config.host() + ":" + server.port());
     System.out.println(RESULT + url);
+    YearsClient client = new YearsClient(url, Files.readString(folder.resolve(KEY_FILE)));
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       if (line.startsWith(WRITE)) {
-        YearsClient client = new YearsClient(url, Files.readString(folder.resolve(KEY_FILE)));
+
         HistoryPlan plan = HistoryPlan.decode(line.substring(WRITE.length()));
         new HistoryWriter(nodeOf(server), clock, client, plan, System.out::println).write();
         System.out.println(RESULT + clock.offset());
       } else if (line.startsWith(ADVANCE)) {
         clock.advanceAndRunTasks(Duration.parse(line.substring(ADVANCE.length())));
         System.out.println(RESULT);
+      } else if (line.startsWith(SELL)) {
+        new HistoryWriter(
+                nodeOf(server),
+                clock,
+                client,
+                IdleReturnsBench.plan(clock.now()),
+                System.out::println)
+            .sell(Boolean.parseBoolean(line.substring(SELL.length())));
+        System.out.println(RESULT);
+      } else if (line.equals(RETURNS)) {
+        System.out.println(RESULT + nodeOf(server).shard().read(YearsNode::countEventsWithReturns));
       } else if (line.equals(HEAP)) {
         System.out.println(RESULT + liveHeapBytes());
       } else {
@@ -111,5 +130,9 @@ final class YearsNode {
     }
     System.out.println(reason);
     Runtime.getRuntime().halt(ExitCode.BROKEN);
+  }
+
+  private static long countEventsWithReturns(ShardView view) {
+    return view.residentEvents().stream().filter(event -> !event.returnOffers().isEmpty()).count();
   }
 }

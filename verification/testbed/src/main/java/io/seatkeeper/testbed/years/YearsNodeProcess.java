@@ -70,6 +70,14 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
     return Duration.parse(instruct(YearsNode.WRITE + plan.encode(), progress));
   }
 
+  void sell(boolean withReturns) throws IOException, InterruptedException {
+    instruct(YearsNode.SELL + withReturns, _ -> {});
+  }
+
+  int countEventsWithReturns() throws IOException, InterruptedException {
+    return Integer.parseInt(instruct(YearsNode.RETURNS, _ -> {}));
+  }
+
   /** Returns when the periodic tasks that became due have run. */
   void advanceClock(Duration duration) throws IOException, InterruptedException {
     instruct(YearsNode.ADVANCE + duration, _ -> {});

@@ -31,6 +31,7 @@ class YearsBenchTest {
         request.preparation().send();
         assertThat(request.call().send()).as(request.name()).isNotEmpty();
       }
+      assertThat(node.countEventsWithReturns()).isPositive();
       assertThat(node.liveHeapBytes()).isPositive();
     }
   }
