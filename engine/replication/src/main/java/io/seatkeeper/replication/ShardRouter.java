@@ -133,6 +133,11 @@ public final class ShardRouter {
     return having;
   }
 
+  /** The shards in which to look for an event. A move leaves an outdated copy for a moment. */
+  public Stream<Shard> shardsToSearch(int event) {
+    return Stream.concat(Stream.ofNullable(shardWithEvent(event)), eventShards().stream());
+  }
+
   /** The shards that have an event, as far as this node knows: two during a move. */
   public List<Shard> shardsWithEvent(String event) {
     return eventShards().stream()

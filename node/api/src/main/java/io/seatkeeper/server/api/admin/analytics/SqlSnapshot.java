@@ -9,6 +9,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.analytics.SnapshotRow.Table;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.export.RowBatches;
+import io.seatkeeper.server.api.inventory.purged.LatestOrders;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
@@ -127,12 +128,13 @@ final class SqlSnapshot {
 
   /** Reads this cell's rows. */
   RowBatches<SnapshotRow> read(String workspace) {
+    LatestOrders latest = new LatestOrders(shards);
     return RowBatches.ofParts(
-        List.of(), eventNumbers(workspace).iterator(), number -> rowsOf(workspace, number));
+        List.of(), eventNumbers(workspace).iterator(), number -> rowsOf(workspace, number, latest));
   }
 
-  private Iterator<List<SnapshotRow>> rowsOf(String workspace, int number) {
-    EventWithOrders read = readEvent(number);
+  private Iterator<List<SnapshotRow>> rowsOf(String workspace, int number, LatestOrders latest) {
+    EventWithOrders read = readEvent(number, latest);
     if (read == null) {
       return Collections.emptyIterator();
     }
@@ -157,8 +159,8 @@ final class SqlSnapshot {
   }
 
   /** Null if the event was purged meanwhile, and had no orders. */
-  private @Nullable EventWithOrders readEvent(int number) {
-    for (Shard shard : archive.shardsToSearch(number).toList()) {
+  private @Nullable EventWithOrders readEvent(int number, LatestOrders latest) {
+    for (Shard shard : shards.shardsToSearch(number).toList()) {
       EventWithOrders read =
           shard.read(
               view -> {
@@ -173,7 +175,7 @@ final class SqlSnapshot {
         return read;
       }
     }
-    EventArchive.PastEvent past = archive.purgedEvent(number);
+    EventArchive.PastEvent past = archive.purgedEvent(number, latest);
     return past == null
         ? null
         : past.read(

@@ -79,7 +79,7 @@ public final class EventArchive {
   }
 
   /** A purged event in its final state. */
-  private record PurgedEvent(ShardRouter shards, DeletedEvents files, Name name)
+  private record PurgedEvent(LatestOrders latest, DeletedEvents files, Name name)
       implements PastEvent {
     @Override
     public <T> T read(Reader<T> reader) {
@@ -94,7 +94,7 @@ public final class EventArchive {
     public Stream<OrderView> orders() {
       return new PurgedEvents.Stored(files, name)
           .orders()
-          .map(new LatestOrders(shards, name.number())::update);
+          .map(order -> latest.update(name.number(), order));
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class EventArchive {
       for (int part = 0; part < files.partCount(name); part++) {
         OrderView order = files.readPart(name, part).order(name.number(), reference);
         if (order != null) {
-          return new LatestOrders(shards, name.number()).update(order);
+          return latest.update(name.number(), order);
         }
       }
       return null;
@@ -157,9 +157,10 @@ public final class EventArchive {
       Function<DeletedEvents, List<Name>> purged,
       Comparator<PastEvent> order) {
     Map<Integer, PastEvent> found = new HashMap<>();
+    LatestOrders latest = new LatestOrders(shards);
     for (PurgedEvents.Stored event : purgedEvents.list(purged)) {
       if (wanted.test(event.name())) {
-        found.put(event.name().number(), toPastEvent(event));
+        found.put(event.name().number(), toPastEvent(event, latest));
       }
     }
     for (Shard shard : shards.eventShards()) {
@@ -214,16 +215,11 @@ public final class EventArchive {
     T read = likely == null ? null : readUnpurged(likely, event, reader);
     return read != null
         ? read
-        : shardsToSearch(event)
+        : shards
+            .shardsToSearch(event)
             .flatMap(shard -> Stream.ofNullable(readUnpurged(shard, event, reader)))
             .findFirst()
             .orElse(null);
-  }
-
-  /** The shards in which to look for an event. A move leaves an outdated copy for a moment. */
-  public Stream<Shard> shardsToSearch(int event) {
-    return Stream.concat(
-        Stream.ofNullable(shards.shardWithEvent(event)), shards.eventShards().stream());
   }
 
   private static <T> @Nullable T readUnpurged(Shard shard, int event, Reader<T> reader) {
@@ -242,10 +238,15 @@ public final class EventArchive {
 
   /** The purged event that had a number; null when nothing was kept of it. */
   public @Nullable PastEvent purgedEvent(int event) {
-    return purgedEvents.find(event).map(this::toPastEvent).orElse(null);
+    return purgedEvent(event, new LatestOrders(shards));
   }
 
-  private PastEvent toPastEvent(PurgedEvents.Stored event) {
-    return new PurgedEvent(shards, event.store(), event.name());
+  /** The same for a request that reads the orders of many events. */
+  public @Nullable PastEvent purgedEvent(int event, LatestOrders latest) {
+    return purgedEvents.find(event).map(stored -> toPastEvent(stored, latest)).orElse(null);
+  }
+
+  private static PastEvent toPastEvent(PurgedEvents.Stored event, LatestOrders latest) {
+    return new PurgedEvent(latest, event.store(), event.name());
   }
 }

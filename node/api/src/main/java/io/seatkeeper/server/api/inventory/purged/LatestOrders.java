@@ -4,53 +4,64 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /**
- * Brings a purged event's orders up to date: an order of several dates goes on changing until the
+ * Brings purged events' orders up to date: an order of several dates goes on changing until the
  * last of them is purged.
  *
- * <p>Use one instance per request. It reads each other date once.
+ * <p>Use one instance per request. It reads each other date once, and keeps only the newest copy of
+ * an order.
  */
 public final class LatestOrders {
   private final ShardRouter shards;
-  private final int purged;
-  private final Map<Integer, Map<String, OrderView>> otherDates = new HashMap<>();
 
-  public LatestOrders(ShardRouter shards, int purged) {
-    this.shards = shards;
-    this.purged = purged;
+  private final Set<Integer> readDates = new HashSet<>();
+  private final Map<Name, OrderView> newest = new HashMap<>();
+
+  /** A later event of a group may reuse a reference. */
+  private record Name(String group, String reference, long openedWallMillis) {
+    static Name of(OrderView order) {
+      return new Name(order.group(), order.reference(), order.openedWallMillis());
+    }
   }
 
-  public OrderView update(OrderView order) {
-    OrderView latest = order;
+  public LatestOrders(ShardRouter shards) {
+    this.shards = shards;
+  }
+
+  public OrderView update(int purged, OrderView order) {
+
     for (int event : order.events()) {
       if (event == purged) {
         continue;
       }
-      Shard home = shards.shardWithEvent(event);
-      for (Shard shard :
-          Stream.concat(Stream.ofNullable(home), shards.eventShards().stream()).toList()) {
+
+      for (Shard shard : shards.shardsToSearch(event).toList()) {
         OrderView current = shard.read(view -> view.order(event, order.reference()));
         if (current != null) {
           return current;
         }
       }
-      OrderView copy = otherDates.computeIfAbsent(event, this::readPurged).get(order.reference());
-      if (copy != null && copy.changedWallMillis() > latest.changedWallMillis()) {
-        latest = copy;
+      if (!readDates.contains(event)) {
+        readPurged(event);
       }
     }
-    return latest;
+    return newer(order, newest.getOrDefault(Name.of(order), order));
   }
 
-  private Map<String, OrderView> readPurged(int event) {
-    return new PurgedEvents(shards)
+  private void readPurged(int event) {
+    new PurgedEvents(shards)
         .find(event).stream()
             .flatMap(PurgedEvents.Stored::orders)
             .filter(order -> order.events().size() > 1)
-            .collect(Collectors.toMap(OrderView::reference, order -> order));
+            .forEach(order -> newest.merge(Name.of(order), order, LatestOrders::newer));
+    readDates.add(event);
+  }
+
+  private static OrderView newer(OrderView one, OrderView other) {
+    return other.changedWallMillis() > one.changedWallMillis() ? other : one;
   }
 }

@@ -13,6 +13,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
+import io.seatkeeper.server.api.inventory.purged.LatestOrders;
 import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
@@ -108,17 +109,18 @@ public final class PaidOrders {
   }
 
   private List<Source> sourcesForPeriod(String workspace, Period period) {
+    LatestOrders latest = new LatestOrders(shards);
     return periods.eventsInPeriod(workspace, period).stream()
-        .flatMap(event -> Stream.ofNullable(orderSource(event)))
+        .flatMap(event -> Stream.ofNullable(orderSource(event, latest)))
         .toList();
   }
 
-  private @Nullable Source orderSource(int event) {
+  private @Nullable Source orderSource(int event, LatestOrders latest) {
     Shard home = shards.shardWithEvent(event);
     if (home != null) {
       return orderSource(home, event);
     }
-    EventArchive.PastEvent past = archive.purgedEvent(event);
+    EventArchive.PastEvent past = archive.purgedEvent(event, latest);
     return past == null || !new PurgedEvents(shards).isAtHome(past.name())
         ? null
         : orderSource(past);
