@@ -10,6 +10,8 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Calls a task for the events that have changed or are due, so that an idle round costs the same
@@ -24,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventWatcher<S> {
   public static final long ROUND_MILLIS = 1000;
+
+  private static final Logger LOG = LoggerFactory.getLogger(EventWatcher.class);
 
   private final String name;
   private final @Nullable PersonalDataStore personalData;
@@ -123,6 +127,7 @@ public final class EventWatcher<S> {
         // No change is published when a move is aborted.
         watch.markDirty(number);
       } else if (event != null) {
+        LOG.trace("Task {} visits event {}", name, event.key());
         S after = handler.visit(watch.newVisit(event, orders), before);
         if (after != null) {
           watch.follow(event, after);

@@ -2,6 +2,9 @@ package io.seatkeeper.server.api.shop.resale;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
 
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
@@ -9,6 +12,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -109,5 +113,38 @@ record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseab
   public void close() {
     server.close();
     post.close();
+  }
+
+  void dispute(String event, Opened order) {
+    String dispute =
+        JsonObject.of(
+                "event",
+                event,
+                "order",
+                order.order(),
+                "payment",
+                "charge",
+                "state",
+                "open",
+                "reason",
+                "fraudulent",
+                "amount",
+                6750,
+                "currency",
+                "EUR",
+                "openedAt",
+                "2026-11-01T10:00:00Z")
+            .encode();
+    String workspace = server.shard().read(view -> view.workspaces().getFirst().workspace());
+    server
+        .shard()
+        .submit(
+            Request.unkeyed(
+                new StorePaper(
+                    workspace,
+                    "dispute/dp_" + event,
+                    0,
+                    Bytes.copyOf(dispute.getBytes(StandardCharsets.UTF_8)))))
+        .join();
   }
 }

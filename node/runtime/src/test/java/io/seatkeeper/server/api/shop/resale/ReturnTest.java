@@ -3,9 +3,6 @@ package io.seatkeeper.server.api.shop.resale;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.Command.StorePaper;
-import io.seatkeeper.core.command.Request;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -13,7 +10,6 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,39 +36,6 @@ class ReturnTest {
 
   private static Response withdraw(TestResale resale, Opened order) {
     return resale.anonymous("DELETE", resale.ticket(order) + "/return?key=" + order.key(), null);
-  }
-
-  private static void dispute(String event, Opened order) {
-    String dispute =
-        JsonObject.of(
-                "event",
-                event,
-                "order",
-                order.order(),
-                "payment",
-                "charge",
-                "state",
-                "open",
-                "reason",
-                "fraudulent",
-                "amount",
-                6750,
-                "currency",
-                "EUR",
-                "openedAt",
-                "2026-11-01T10:00:00Z")
-            .encode();
-    String workspace = node.server().shard().read(view -> view.workspaces().getFirst().workspace());
-    node.server()
-        .shard()
-        .submit(
-            Request.unkeyed(
-                new StorePaper(
-                    workspace,
-                    "dispute/dp_" + event,
-                    0,
-                    Bytes.copyOf(dispute.getBytes(StandardCharsets.UTF_8)))))
-        .join();
   }
 
   @Test
@@ -178,7 +141,7 @@ class ReturnTest {
     Opened seller = resale.sell("seller@example.org", "A-1");
     succeeded(resale.offerReturn(seller));
 
-    dispute("chargeback", seller);
+    node.dispute("chargeback", seller);
 
     node.await("it is withdrawn", () -> resale.shop().orderOf("A-1").equals(seller.order()));
   }
@@ -187,7 +150,7 @@ class ReturnTest {
   void shouldRejectADisputedTicket() {
     TestResale resale = node.open("disputed", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
-    dispute("disputed", seller);
+    node.dispute("disputed", seller);
 
     assertThat(resale.offerReturn(seller).code()).isEqualTo("PAYMENT_DISPUTED");
   }
