@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +25,17 @@ public interface DeletedEvents {
   record Name(String workspace, String key, int number) {}
 
   /** The events that had a key, the latest first. */
-  List<Name> findByKey(String key);
+  default List<Name> findByKey(String key) {
+    return matching(name -> name.key().equals(key));
+  }
 
   /** The events of a workspace, the latest first. */
-  List<Name> inWorkspace(String workspace);
+  default List<Name> inWorkspace(String workspace) {
+    return matching(name -> name.workspace().equals(workspace));
+  }
+
+  /** The events that meet a condition, the latest first. */
+  List<Name> matching(Predicate<Name> wanted);
 
   /** Null if nothing is stored for the event. */
   @Nullable Name findByNumber(int number);

@@ -119,16 +119,7 @@ final class DeletedEventFiles {
     }
 
     @Override
-    public List<Name> findByKey(String key) {
-      return matching(name -> name.key().equals(key));
-    }
-
-    @Override
-    public List<Name> inWorkspace(String workspace) {
-      return matching(name -> name.workspace().equals(workspace));
-    }
-
-    private List<Name> matching(Predicate<Name> wanted) {
+    public List<Name> matching(Predicate<Name> wanted) {
       awaitWritten.run();
       return names.values().stream().filter(wanted).toList();
     }

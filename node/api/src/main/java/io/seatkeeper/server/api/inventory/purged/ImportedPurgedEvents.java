@@ -91,16 +91,7 @@ public record ImportedPurgedEvents(Shard catalogue) implements DeletedEvents {
   }
 
   @Override
-  public List<Name> findByKey(String key) {
-    return matching(name -> name.key().equals(key));
-  }
-
-  @Override
-  public List<Name> inWorkspace(String workspace) {
-    return matching(name -> name.workspace().equals(workspace));
-  }
-
-  private List<Name> matching(Predicate<Name> wanted) {
+  public List<Name> matching(Predicate<Name> wanted) {
     return DocumentMirror.listResident(catalogue, HEADERS.prefix()).stream()
         .map(document -> Header.parse(document).name)
         .filter(wanted)
