@@ -11,7 +11,15 @@ public interface Endpoint {
 
   /** Creates an endpoint that runs on a virtual thread and may block. */
   static Endpoint blocking(Blocking body) {
-    return exchange -> exchange.offload(() -> body.respond(exchange), exchange::respond);
+    return new Offloaded(body);
+  }
+
+  /** Exposes its handler, so that another endpoint can call several on one thread. */
+  record Offloaded(Blocking body) implements Endpoint {
+    @Override
+    public void handle(Exchange exchange) {
+      exchange.offload(() -> body.respond(exchange), exchange::respond);
+    }
   }
 
   @FunctionalInterface
