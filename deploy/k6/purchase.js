@@ -15,7 +15,7 @@ const DURATION = __ENV.DURATION || '1m';
 const MAIL = __ENV.MAIL || '';
 
 const MAX_ATTEMPTS = 8;
-const STEPS = ['token', 'hold', 'order', 'buyer', 'payment', 'tickets'];
+const STEPS = ['start', 'pay', 'tickets'];
 
 if (!KEY.startsWith('pk_test_')) {
   throw new Error('KEY must be the public key of a test workspace (pk_test_...): the test books seats.');
@@ -103,13 +103,11 @@ class Buyer {
   }
 
   buy() {
-    const { holdToken } = this.send('token', 'POST', '/v1/hold-tokens', {});
-    this.send('hold', 'POST', `${EVENT}/holds`, { holdToken, bestAvailable: { count: SEATS } });
-    const { order, key } = this.send('order', 'POST', `${EVENT}/orders`, { holdToken });
+    const { order, key } = this.send('start', 'POST', `${EVENT}/purchases`, { bestAvailable: { count: SEATS } }).order;
     const path = `${EVENT}/orders/${order}`;
     const mail = MAIL.replace('*', order);
-    this.send('buyer', 'PUT', `${path}/buyer`, { key, name: 'Load Test', ...(mail ? { mail } : {}) });
-    this.send('payment', 'POST', `${path}/payment`, { key, card: { number: '4242424242424242' } });
+    const buyer = { name: 'Load Test', ...(mail ? { mail } : {}) };
+    this.send('pay', 'POST', `${path}/payment`, { key, buyer, card: { number: '4242424242424242' } });
     const { tickets } = this.send('tickets', 'GET', `${path}/tickets?key=${key}`);
     if (tickets.length !== SEATS) {
       throw new Error(`tickets: order ${order} has ${tickets.length} instead of ${SEATS}`);

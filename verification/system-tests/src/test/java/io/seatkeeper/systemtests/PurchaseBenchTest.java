@@ -43,8 +43,34 @@ class PurchaseBenchTest {
           .containsPattern("seatkeeper1" + NUMBER.repeat(4))
           .containsPattern("haproxy3" + NUMBER.repeat(4))
           .containsPattern("gateway3" + NUMBER.repeat(4))
-          .containsPattern("k6" + NUMBER.repeat(8))
+          .containsPattern("k6" + NUMBER.repeat(5))
+          .containsPattern("service1" + NUMBER.repeat(3))
+          .containsPattern("service3" + NUMBER.repeat(3))
           .contains("ms without pending emails");
+    }
+  }
+
+  @Test
+  void shouldPayForBothWorkloadsInFiveRequests() throws Exception {
+    RequiredProgram.postgres().path();
+    try (Program bench =
+        Program.start(
+            folder,
+            "bench",
+            "purchase",
+            "--system=postgres,service1,seatkeeper1",
+            "--workload=random,best",
+            "--paid-only",
+            "--five-requests",
+            "--purchases=100",
+            "--turns=1",
+            "--warm=0")) {
+      bench.awaitEnd(0, Duration.ofMinutes(3));
+
+      assertThat(bench.output())
+          .contains("Random seats", "Best available seats", "seatkeeper1 against postgres")
+          .containsPattern("token" + NUMBER.repeat(2))
+          .doesNotContain("tickets");
     }
   }
 }

@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The nodes' HTTP library with no application logic, running on all cores. Shows the cost of HTTP
@@ -24,11 +25,11 @@ public final class BaselineHttpPeer extends VerticleBase {
   private static final int BACKLOG = 8192;
 
   private final int port;
-  private final Handler<HttpServerRequest> handler;
+  private final Function<Vertx, Handler<HttpServerRequest>> handlers;
 
-  private BaselineHttpPeer(int port, Handler<HttpServerRequest> handler) {
+  private BaselineHttpPeer(int port, Function<Vertx, Handler<HttpServerRequest>> handlers) {
     this.port = port;
-    this.handler = handler;
+    this.handlers = handlers;
   }
 
   /**
@@ -53,12 +54,17 @@ public final class BaselineHttpPeer extends VerticleBase {
 
   /** Serves on a port of this machine until the process is ended. */
   public static void serve(int port, Handler<HttpServerRequest> handler) {
+    servePerLoop(port, _ -> handler);
+  }
+
+  /** Like {@link #serve}, with a handler for each event loop, of which each core has one. */
+  public static void servePerLoop(int port, Function<Vertx, Handler<HttpServerRequest>> handlers) {
     int loops = Runtime.getRuntime().availableProcessors();
     Vertx vertx =
         Vertx.vertx(new VertxOptions().setEventLoopPoolSize(loops).setPreferNativeTransport(true));
     vertx
         .deployVerticle(
-            () -> new BaselineHttpPeer(port, handler), new DeploymentOptions().setInstances(loops))
+            () -> new BaselineHttpPeer(port, handlers), new DeploymentOptions().setInstances(loops))
         .onFailure(
             failure -> {
               System.err.println(failure);
@@ -70,7 +76,7 @@ public final class BaselineHttpPeer extends VerticleBase {
   public Future<?> start() {
     return vertx
         .createHttpServer(new HttpServerOptions().setTcpNoDelay(true).setAcceptBacklog(BACKLOG))
-        .requestHandler(handler)
+        .requestHandler(handlers.apply(vertx))
         .listen(port, "127.0.0.1");
   }
 }

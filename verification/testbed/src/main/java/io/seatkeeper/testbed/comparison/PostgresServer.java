@@ -10,6 +10,7 @@ import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -183,6 +184,17 @@ public record PostgresServer(
     String said = new String(process.getInputStream().readAllBytes(), UTF_8);
     if (process.waitFor() != 0 || said.contains("ERROR:")) {
       throw new IOException("PostgreSQL could not be prepared: " + said.strip());
+    }
+  }
+
+  /** Runs a statement on a new connection, and returns its first value, if any. */
+  public String query(String sql) throws IOException {
+    try (SocketChannel channel = SocketChannel.open(address)) {
+      PostgresWire wire = new PostgresWire();
+      PostgresWire.Statement statement = new PostgresWire.Statement("query", sql);
+      wire.handshake(channel, List.of(statement));
+      wire.call(channel, wire.executeText(statement, List.of()));
+      return wire.firstText();
     }
   }
 

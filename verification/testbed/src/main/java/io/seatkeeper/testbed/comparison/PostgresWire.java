@@ -51,12 +51,20 @@ public final class PostgresWire implements ResponseParser {
 
   /** Logs in on a blocking channel, and prepares statements. */
   public void handshake(SocketChannel channel, List<Statement> statements) throws IOException {
+    call(channel, encodeLogin());
+    call(channel, encodePreparation(statements));
+  }
+
+  public ByteBuffer encodeLogin() {
     byte[] words = ("user\0" + USER + "\0database\0postgres\0\0").getBytes(UTF_8);
-    call(channel, buffer.clear().putInt(8 + words.length).putInt(VERSION).put(words).flip());
+    return buffer.clear().putInt(8 + words.length).putInt(VERSION).put(words).flip();
+  }
+
+  public ByteBuffer encodePreparation(List<Statement> statements) {
     buffer.clear();
     statements.forEach(this::prepare);
     endMessage(beginMessage('S'));
-    call(channel, buffer.flip());
+    return buffer.flip();
   }
 
   /** Sends a request on a blocking channel, and waits until the server is ready for more. */
@@ -109,6 +117,27 @@ public final class PostgresWire implements ResponseParser {
     }
     // Results are binary, too.
     buffer.putShort((short) 1).putShort((short) 1);
+    return endExecution(bind);
+  }
+
+  /** Like {@link #execute}, with parameters and results as text. */
+  public ByteBuffer executeText(Statement statement, List<String> parameters) {
+    buffer.clear();
+    int bind = beginMessage('B');
+    buffer
+        .put((byte) 0)
+        .put(statement.name)
+        .putShort((short) 0)
+        .putShort((short) parameters.size());
+    for (String parameter : parameters) {
+      byte[] text = parameter.getBytes(UTF_8);
+      buffer.putInt(text.length).put(text);
+    }
+    buffer.putShort((short) 0);
+    return endExecution(bind);
+  }
+
+  private ByteBuffer endExecution(int bind) {
     endMessage(bind);
     int execute = beginMessage('E');
     buffer.put((byte) 0).putInt(0);
@@ -167,7 +196,7 @@ public final class PostgresWire implements ResponseParser {
    *
    * @throws IOException when the result is empty
    */
-  int intAtRow(int row) throws IOException {
+  public int intAtRow(int row) throws IOException {
     int first = findMessage('D');
     if (first < 0) {
       throw new IOException("PostgreSQL returned no rows");
@@ -175,5 +204,20 @@ public final class PostgresWire implements ResponseParser {
     // A row is its kind, its length, the number of columns, and the only column with its length.
     int rowBytes = HEAD + Short.BYTES + 2 * Integer.BYTES;
     return response.getInt(first + (row + 1) * rowBytes - Integer.BYTES);
+  }
+
+  /**
+   * The first value of a text result; empty if there is none.
+   *
+   * @throws IOException when the statement failed
+   */
+  public String firstText() throws IOException {
+    affectedRows();
+    int row = findMessage('D');
+    if (row < 0) {
+      return "";
+    }
+    int length = row + HEAD + Short.BYTES;
+    return new String(bytes, length + Integer.BYTES, Math.max(0, response.getInt(length)), UTF_8);
   }
 }

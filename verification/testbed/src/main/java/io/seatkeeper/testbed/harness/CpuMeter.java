@@ -9,6 +9,11 @@ public final class CpuMeter {
   private static final double NANOS_PER_SECOND = 1e9;
   private static final double NANOS_PER_MICRO = 1e3;
 
+  /** Idle processes use less CPU time than this in a second, the period of a node's indexing. */
+  private static final Duration IDLE_CPU = Duration.ofMillis(200);
+
+  private static final int MAX_BUSY_SECONDS = 60;
+
   private final List<Long> processes;
   private final ProcessorTime total;
   private final ThreadStatistics threads;
@@ -20,6 +25,19 @@ public final class CpuMeter {
     total = new ProcessorTime(processes);
     total.begin();
     beganNanos = System.nanoTime();
+  }
+
+  /** Waits until processes, including their JIT compilers, are idle; false after a minute. */
+  public static boolean awaitIdle(List<Long> processes) throws InterruptedException {
+    ProcessorTime time = new ProcessorTime(processes);
+    for (int second = 0; second < MAX_BUSY_SECONDS; second++) {
+      time.begin();
+      Thread.sleep(Duration.ofSeconds(1));
+      if (time.sinceBegin().compareTo(IDLE_CPU) < 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public double elapsedSeconds() {

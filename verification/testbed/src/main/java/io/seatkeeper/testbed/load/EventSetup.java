@@ -280,6 +280,15 @@ public final class EventSetup implements AutoCloseable {
     put(path, body);
   }
 
+  /** Returns the body of a GET response. */
+  public String read(String path) throws OnSaleException, InterruptedException {
+    FinalReply reply = caller.call(LoadHttpRequest.get(path), () -> 0.5);
+    if (!reply.ok()) {
+      throw new OnSaleException(path + " cannot be read: " + describeProblem(reply));
+    }
+    return reply.body();
+  }
+
   private FinalReply put(String path, JsonObject body)
       throws OnSaleException, InterruptedException {
     FinalReply reply = caller.call(LoadHttpRequest.put(path, body.encode()), () -> 0.5);

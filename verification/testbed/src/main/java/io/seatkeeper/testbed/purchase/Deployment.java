@@ -10,7 +10,15 @@ sealed interface Deployment permits PostgresDeployment, SeatkeeperDeployment {
   List<PurchaseStep> stepsUpToPayment();
 
   /** Puts seats on sale for that many new purchases. */
-  List<Purchase> prepare(int purchases) throws IOException, OnSaleException, InterruptedException;
+  List<Purchase> prepare(int purchases, PurchaseWorkload workload)
+      throws IOException, OnSaleException, InterruptedException;
+
+  /**
+   * Completes the work that follows the prepared purchases, which must all be paid.
+   *
+   * @throws IOException if the result does not match the purchases
+   */
+  void finishPurchases() throws IOException, InterruptedException;
 
   List<Long> processes();
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
 import io.seatkeeper.testbed.driver.ResponseParser;
 import io.seatkeeper.testbed.load.RawHttpResponse;
+import io.seatkeeper.testbed.thinservice.ThinService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -25,6 +26,8 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
   private static final byte[] CAPTURED = "\"state\":\"captured\"".getBytes(UTF_8);
   private static final byte[] CODE = "\"code\":\"".getBytes(UTF_8);
 
+  private static final String CARD = "\"card\":{\"number\":\"4242424242424242\"}}";
+  private static final String BEST_AVAILABLE = "\"bestAvailable\":{\"count\":2}}";
   private static final List<String> NAMES =
       List.of("Anna Keller", "Jürgen Weiß", "Chloé Dubois", "Mehmet Yılmaz", "Zoë García");
 
@@ -39,7 +42,7 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
 
   /** The key of the event that has a pair of seats. */
   static String eventKey(long pair) {
-    return "sale-" + pair / Purchase.PER_EVENT;
+    return ThinService.EVENT_PREFIX + pair / Purchase.PER_EVENT;
   }
 
   @Override
@@ -68,10 +71,13 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
               formatRequest("POST " + event + "/orders", tokenJson(purchase) + "}", step, purchase);
           case BUYER ->
               formatRequest("PUT " + order + "/buyer", key + buyerJson(purchase), step, purchase);
-          case PAYMENT ->
+          case PAYMENT -> formatRequest("POST " + order + "/payment", key + CARD, step, purchase);
+          case START ->
+              formatRequest("POST " + event + "/purchases", itemsJson(purchase), step, purchase);
+          case PAY ->
               formatRequest(
                   "POST " + order + "/payment",
-                  key + "\"card\":{\"number\":\"4242424242424242\"}}",
+                  key + "\"buyer\":{" + buyerJson(purchase) + "," + CARD,
                   step,
                   purchase);
           case WAIT ->
@@ -90,7 +96,7 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
 
   private String formatRequest(String target, String body, PurchaseStep step, Purchase purchase) {
     return (target + headers + "content-type: application/json\r\n")
-        + ("idempotency-key: purchase-" + purchase.number + "-" + step.name() + "\r\n")
+        + ("idempotency-key: " + purchase.id + "-" + step.name() + "\r\n")
         + ("content-length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body);
   }
 
@@ -98,7 +104,19 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
     return "{\"holdToken\":\"" + purchase.holdToken + "\"";
   }
 
+  private static String itemsJson(Purchase purchase) {
+    if (purchase.workload == PurchaseWorkload.BEST) {
+      return "{" + BEST_AVAILABLE;
+    }
+    int first = (int) (2 * (purchase.pair % Purchase.PER_EVENT));
+    return ("{\"items\":[{\"label\":\"" + BenchVenueLayout.seatLabel(first))
+        + ("\"},{\"label\":\"" + BenchVenueLayout.seatLabel(first + 1) + "\"}]}");
+  }
+
   private static String seatsJson(Purchase purchase) {
+    if (purchase.workload == PurchaseWorkload.BEST) {
+      return tokenJson(purchase) + "," + BEST_AVAILABLE;
+    }
     int first = (int) (2 * (purchase.pair % Purchase.PER_EVENT));
     return (tokenJson(purchase) + ",\"objects\":[\"" + BenchVenueLayout.seatLabel(first) + "\",\"")
         + (BenchVenueLayout.seatLabel(first + 1) + "\"]}");
@@ -120,11 +138,11 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
     }
     switch (step) {
       case TOKEN -> purchase.holdToken = response.stringAfter(HOLD_TOKEN);
-      case ORDER -> {
+      case ORDER, START -> {
         purchase.order = response.stringAfter(ORDER);
         purchase.orderKey = response.stringAfter(KEY);
       }
-      case PAYMENT -> {
+      case PAYMENT, PAY -> {
         purchase.causalToken = response.header(CAUSAL_TOKEN);
         return response.bodyContains(CAPTURED);
       }

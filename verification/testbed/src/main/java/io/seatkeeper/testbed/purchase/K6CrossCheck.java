@@ -19,7 +19,7 @@ import org.HdrHistogram.Histogram;
 /** Has k6 and this benchmark's load generator make the same number of purchases, in turns. */
 final class K6CrossCheck {
   private static final List<PurchaseStep> STEPS =
-      Stream.concat(PurchaseStep.UP_TO_PAYMENT.stream(), Stream.of(PurchaseStep.TICKETS)).toList();
+      Stream.concat(PurchaseStep.TWO_REQUESTS.stream(), Stream.of(PurchaseStep.TICKETS)).toList();
   private static final int MAX_PURCHASES = 1_000;
   private static final double THOUSAND = 1e3;
 
@@ -54,9 +54,9 @@ final class K6CrossCheck {
       List<List<Double>> byK6 = new ArrayList<>();
       for (int turn = 0; turn < options.turns(); turn++) {
         own.add(runOwn(target, nodes, clients));
-        nodes.awaitMessages();
+        nodes.finishPurchases();
         byK6.add(runK6(target, nodes, clients));
-        nodes.awaitMessages();
+        nodes.finishPurchases();
       }
       lines.add(medians("  own", clients, own));
       lines.add(medians("  k6", clients, byK6));
@@ -66,7 +66,7 @@ final class K6CrossCheck {
 
   private List<Double> runOwn(PurchaseTarget target, SeatkeeperDeployment nodes, int clients)
       throws IOException, OnSaleException, InterruptedException {
-    List<Purchase> prepared = nodes.prepare(purchases);
+    List<Purchase> prepared = nodes.prepare(purchases, PurchaseWorkload.BEST);
     try (PurchaseLoad load = new PurchaseLoad(target, clients)) {
       long beganNanos = System.nanoTime();
       Map<PurchaseStep, Histogram> micros = load.run(prepared, STEPS);

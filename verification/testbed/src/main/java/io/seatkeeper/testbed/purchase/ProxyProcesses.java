@@ -27,18 +27,28 @@ final class ProxyProcesses {
   /** HAProxy with the configuration that operators get. */
   static PurchaseTarget haproxy(SeatkeeperDeployment nodes, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
+    int port = FreePort.any();
+    long process =
+        startHaproxy(
+            port, nodes.urls().stream().map(URI::getAuthority).toList(), nodes.folder(), cleanup);
+    URI url = URI.create("http://" + HOST + ":" + port);
+    return nodes.targetAt(PurchaseSystem.HAPROXY3, url, List.of(process));
+  }
+
+  /** Takes at least three backends as {@code host:port}, and returns the process id. */
+  static long startHaproxy(int port, List<String> backends, Path folder, ShutdownCleanup cleanup)
+      throws IOException, InterruptedException {
     Path program =
         ExecutableFinder.find("haproxy")
             .orElseThrow(
                 () -> new IOException(PortWaiter.notInstalledMessage("HAProxy", "haproxy")));
-    Path config = nodes.folder().resolve("haproxy.cfg");
+    Path config = folder.resolve("haproxy.cfg");
     try (InputStream shipped = ProxyProcesses.class.getResourceAsStream("/haproxy/haproxy.cfg")) {
       Files.copy(Objects.requireNonNull(shipped), config);
     }
-    int port = FreePort.any();
     List<String> command = new ArrayList<>(List.of("env"));
-    for (int node = 0; node < nodes.urls().size(); node++) {
-      command.add("SEATKEEPER_N" + (node + 1) + "=" + nodes.urls().get(node).getAuthority());
+    for (int node = 0; node < backends.size(); node++) {
+      command.add("SEATKEEPER_N" + (node + 1) + "=" + backends.get(node));
     }
     command.add("SEATKEEPER_LB_BIND=" + HOST + ":" + port);
     command.add("SEATKEEPER_LB_STATS=" + HOST + ":" + FreePort.any());
@@ -46,11 +56,10 @@ final class ProxyProcesses {
     command.add("SEATKEEPER_LB_CONNECTIONS=" + 2 * PurchaseBenchCommand.MAX_CLIENTS);
     command.addAll(List.of(program.toString(), "-db", "-f", config.toString()));
     AttachedProcess process =
-        cleanup.add(AttachedProcess.start(command, nodes.folder().resolve("haproxy.log")));
+        cleanup.add(AttachedProcess.start(command, folder.resolve("haproxy.log")));
     PortWaiter.await(
         "HAProxy", process, new InetSocketAddress(InetAddress.ofLiteral(HOST), port), _ -> {});
-    URI url = URI.create("http://" + HOST + ":" + port);
-    return nodes.targetAt(PurchaseSystem.HAPROXY3, url, List.of(process.pid()));
+    return process.pid();
   }
 
   static PurchaseTarget gateway(SeatkeeperDeployment nodes, ShutdownCleanup cleanup)

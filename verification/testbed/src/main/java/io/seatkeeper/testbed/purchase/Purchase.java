@@ -1,16 +1,27 @@
 package io.seatkeeper.testbed.purchase;
 
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
+import java.util.UUID;
 
-/** One buyer's purchase of two seats that nobody else wants. */
+/** One buyer's purchase of two seats. */
 final class Purchase {
   static final int PER_EVENT = BenchVenueLayout.SEATS / 2;
 
   /** Unique within a deployment. */
   final long number;
 
-  /** The pair of seats, counted through all events. */
+  /** The pair of seats, counted through all events. Best available uses only its event. */
   final long pair;
+
+  final PurchaseWorkload workload;
+
+  /** The prefix of its idempotency keys, which must be random for a public key. */
+  final String id = UUID.randomUUID().toString();
+
+  /** The seats, counted through all events, for a protocol that names them in each step. */
+  long firstSeat;
+
+  long secondSeat;
 
   /** The index of the current step in the steps that are being run. */
   int step;
@@ -26,7 +37,14 @@ final class Purchase {
   String causalToken = "";
 
   Purchase(long number, long pair) {
+    this(number, pair, PurchaseWorkload.RANDOM);
+  }
+
+  Purchase(long number, long pair, PurchaseWorkload workload) {
     this.number = number;
     this.pair = pair;
+    this.workload = workload;
+    this.firstSeat = 2 * pair;
+    this.secondSeat = 2 * pair + 1;
   }
 }

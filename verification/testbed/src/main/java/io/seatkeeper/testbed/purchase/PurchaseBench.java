@@ -34,8 +34,16 @@ final class PurchaseBench {
    * @param purchases in each measurement
    * @param warm the longest warm-up of a system
    * @param pendingMails the backlog beside which holds are measured; 0 to skip that
+   * @param paidOnly whether to skip tickets, the CPU time of each step, and the backlog
    */
-  record Options(int clients, int purchases, int turns, Duration warm, int pendingMails) {}
+  record Options(
+      int clients,
+      int purchases,
+      int turns,
+      Duration warm,
+      int pendingMails,
+      List<PurchaseWorkload> workloads,
+      boolean paidOnly) {}
 
   PurchaseBench(Options options, Consumer<String> progress) {
     this.options = options;
@@ -43,31 +51,55 @@ final class PurchaseBench {
   }
 
   /**
-   * @throws IOException if a step fails, or an email or a webhook does not arrive
+   * Returns a report for each workload.
+   *
+   * @throws IOException if a step fails, a seat is sold twice, or an email or a webhook is missing
    */
-  PurchaseReport measure(List<PurchaseTarget> targets)
+  List<PurchaseReport> measure(List<PurchaseTarget> targets)
       throws IOException, OnSaleException, InterruptedException {
     for (PurchaseTarget target : targets) {
       warm(target);
     }
-    PurchaseReport report = new PurchaseReport(options);
+    List<PurchaseReport> reports =
+        options.workloads().stream().map(each -> new PurchaseReport(options, each)).toList();
     for (int turn = 1; turn <= options.turns(); turn++) {
       progress.accept("Turn " + turn + " of " + options.turns() + " ...");
-      for (PurchaseTarget target : targets) {
-        measurePurchases(target, report);
-        measureSteps(target, report);
-        if (target.deployment() instanceof SeatkeeperDeployment nodes
-            && target.proxies().isEmpty()
-            && options.pendingMails() > 0) {
-          measureBacklog(target, nodes, report);
+      for (PurchaseReport report : reports) {
+        for (PurchaseTarget target : targets) {
+          takeTurn(target, report);
         }
       }
     }
-    return report;
+    return reports;
   }
 
-  private void warm(PurchaseTarget target)
+  private void takeTurn(PurchaseTarget target, PurchaseReport report)
       throws IOException, OnSaleException, InterruptedException {
+    double paid = measurePurchases(target, report);
+    progress.accept(
+        String.format(
+            Locale.ROOT, "  %s, %s: %,.0f paid/s", target.system(), report.workload(), paid));
+    if (!options.paidOnly()) {
+      measureSteps(target, report);
+      if (target.deployment() instanceof SeatkeeperDeployment nodes
+          && target.proxies().isEmpty()
+          && options.pendingMails() > 0
+          && report.workload() == options.workloads().getFirst()) {
+        measureBacklog(target, nodes, report);
+      }
+    }
+    settle(target);
+  }
+
+  /** No system's backlog may run during the next measurement. */
+  private void settle(PurchaseTarget target) throws IOException, InterruptedException {
+    target.deployment().finishPurchases();
+    if (!CpuMeter.awaitIdle(target.processes())) {
+      progress.accept(target.system() + " is still busy, which slows the next measurement.");
+    }
+  }
+
+  void warm(PurchaseTarget target) throws IOException, OnSaleException, InterruptedException {
     progress.accept("Warming up " + target.system() + " ...");
     long endNanos = System.nanoTime() + options.warm().toNanos();
     double share = 1;
@@ -76,9 +108,13 @@ final class PurchaseBench {
       if (target.deployment() instanceof SeatkeeperDeployment nodes) {
         warmLog(target, nodes);
       }
-      measurePurchases(target, new PurchaseReport(options));
+      for (PurchaseWorkload workload : options.workloads()) {
+        measurePurchases(target, new PurchaseReport(options, workload));
+      }
       share = meter.compilingShare();
+      target.deployment().finishPurchases();
     }
+    settle(target);
     if (share > WARM_SHARE && options.warm().isPositive()) {
       progress.accept(
           "%s still compiles with %d %% of a core: a longer --warm is fairer."
@@ -90,36 +126,45 @@ final class PurchaseBench {
   private void warmLog(PurchaseTarget target, SeatkeeperDeployment nodes)
       throws IOException, OnSaleException, InterruptedException {
     try (PurchaseLoad load = new PurchaseLoad(target, FEW_CLIENTS)) {
-      load.run(nodes.prepare(options.purchases() / FEW_CLIENTS), nodes.stepsUpToPayment());
-      load.run(nodes.prepareHolds(options.purchases() / FEW_CLIENTS), HOLD_AND_RELEASE);
+      load.run(
+          nodes.prepare(options.purchases() / FEW_CLIENTS, options.workloads().getFirst()),
+          nodes.stepsUpToPayment());
+      if (!options.paidOnly()) {
+        load.run(nodes.prepareHolds(options.purchases() / FEW_CLIENTS), HOLD_AND_RELEASE);
+      }
     }
-    nodes.awaitMessages();
   }
 
-  /** Clients pay for one purchase after another, with the node's background work beside them. */
-  private void measurePurchases(PurchaseTarget target, PurchaseReport report)
+  /**
+   * Clients pay for one purchase after another, with the node's background work beside them.
+   * Returns the paid purchases per second.
+   */
+  private double measurePurchases(PurchaseTarget target, PurchaseReport report)
       throws IOException, OnSaleException, InterruptedException {
     PurchaseSystem system = target.system();
-    List<Purchase> purchases = target.deployment().prepare(options.purchases());
+    List<Purchase> purchases = target.deployment().prepare(options.purchases(), report.workload());
     try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
       CpuMeter meter = new CpuMeter(target.processes());
       Map<PurchaseStep, Histogram> latencies =
           load.run(purchases, target.deployment().stepsUpToPayment());
-      report.add(system, Figure.PAID_PER_SECOND, purchases.size() / meter.elapsedSeconds());
+      double paid = purchases.size() / meter.elapsedSeconds();
+      report.add(system, Figure.PAID_PER_SECOND, paid);
+      report.add(system, Figure.JIT_PERCENT, 100 * meter.compilingShare());
       report.addLatencies(system, latencies);
-      if (target.deployment() instanceof SeatkeeperDeployment nodes) {
+      if (!options.paidOnly() && target.deployment() instanceof SeatkeeperDeployment nodes) {
         report.addLatencies(system, load.run(purchases, List.of(PurchaseStep.TICKETS)));
-        nodes.awaitMessages();
+        nodes.finishPurchases();
         report.add(system, Figure.COMPLETE_PER_SECOND, purchases.size() / meter.elapsedSeconds());
       }
       report.add(system, Figure.CPU_MICROS, meter.microsEach(purchases.size()));
+      return paid;
     }
   }
 
   /** All purchases take one step before any takes the next, which separates the steps' costs. */
   private void measureSteps(PurchaseTarget target, PurchaseReport report)
       throws IOException, OnSaleException, InterruptedException {
-    List<Purchase> purchases = target.deployment().prepare(options.purchases());
+    List<Purchase> purchases = target.deployment().prepare(options.purchases(), report.workload());
     if (target.deployment() instanceof SeatkeeperDeployment nodes) {
       nodes.mails().pause(true);
       nodes.pauseWebhook(true);
@@ -172,7 +217,7 @@ final class PurchaseBench {
       double without = holdP99Millis(load, nodes);
       report.add(target.system(), Figure.HOLD_P99_MILLIS, without);
       nodes.mails().pause(true);
-      load.run(nodes.prepare(options.pendingMails()), nodes.stepsUpToPayment());
+      load.run(nodes.prepare(options.pendingMails(), report.workload()), nodes.stepsUpToPayment());
       nodes.webhooks().await(nodes.purchases());
       nodes.mails().pause(false);
       double with = holdP99Millis(load, nodes);
@@ -185,10 +230,11 @@ final class PurchaseBench {
           Figure.BACKLOG_LEFT,
           (double) (nodes.purchases() - nodes.mails().received()));
     }
-    nodes.awaitMessages();
+    nodes.finishPurchases();
   }
 
-  private double holdP99Millis(PurchaseLoad load, SeatkeeperDeployment nodes) throws IOException {
+  private double holdP99Millis(PurchaseLoad load, SeatkeeperDeployment nodes)
+      throws IOException, OnSaleException, InterruptedException {
     List<Purchase> holds = nodes.prepareHolds(HOLDS_PER_PURCHASE * options.purchases());
     Histogram micros = load.run(holds, HOLD_AND_RELEASE).get(PurchaseStep.HOLD);
     return Objects.requireNonNull(micros).getValueAtPercentile(99) / THOUSAND;

@@ -30,13 +30,16 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Benchmarks complete purchases of two seats: hold token, hold, order, buyer, payment with the"
-          + " test card, tickets, webhook, and an email with a PDF. PostgreSQL runs the steps up to"
-          + " the payment as transactions.",
-      "seatkeeper1 is one node. haproxy3 and gateway3 are three nodes behind HAProxy and behind a"
-          + " gateway; they are compared with postgres3, which has two standbys.",
+      "Benchmarks complete purchases of two seats: one request that holds them and opens the order,"
+          + " one with the buyer and the test card, then tickets, webhook, and an email with a"
+          + " PDF.",
+      "seatkeeper1 is one node. It is compared with postgres, which runs the steps up to the"
+          + " payment as transactions, and with service1, a thin HTTP service on PostgreSQL that"
+          + " takes the same two requests.",
+      "haproxy3 and gateway3 are three nodes behind HAProxy and behind a gateway. They are compared"
+          + " with postgres3 and service3, which have two standbys; service3 is behind HAProxy.",
       "Requires PostgreSQL and HAProxy (Debian: apt install postgresql haproxy) and an otherwise"
-          + " idle machine. Takes about 35 minutes on two cores."
+          + " idle machine. Takes about 40 minutes on two cores."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:measured", "2:invalid usage, or a system failed"})
@@ -47,9 +50,39 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
       names = "--system",
       split = ",",
       paramLabel = "SYSTEM",
-      defaultValue = "postgres,seatkeeper1,postgres3,haproxy3,gateway3",
+      defaultValue = "postgres,service1,seatkeeper1,postgres3,service3,haproxy3,gateway3",
       description = "Systems to benchmark (default: ${DEFAULT-VALUE}).")
   private List<PurchaseSystem> systems = List.of();
+
+  @Option(
+      names = "--workload",
+      split = ",",
+      paramLabel = "WORKLOAD",
+      defaultValue = "random",
+      description =
+          "One or both of random (seats that nobody else wants) and best (everybody wants the best"
+              + " available seats). They take turns (default: ${DEFAULT-VALUE}).")
+  private List<PurchaseWorkload> workloads = List.of();
+
+  @Option(
+      names = "--paid-only",
+      description =
+          "Measures only up to the payment, which is quicker. Emails and webhooks are still sent,"
+              + " and arrive before the next system's turn.")
+  private boolean paidOnly;
+
+  @Option(
+      names = "--five-requests",
+      description =
+          "Buys from Seatkeeper in five requests: hold token, hold, order, buyer and payment.")
+  private boolean fiveRequests;
+
+  @Option(
+      names = "--service-pool",
+      paramLabel = "CONNECTIONS",
+      defaultValue = "16",
+      description = "The thin service's connections to PostgreSQL (default: ${DEFAULT-VALUE}).")
+  private int servicePool;
 
   @Option(
       names = "--clients",
@@ -108,6 +141,7 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
     NumberBounds.check("--pending-mails", pendingMails, 0, 100_000);
+    NumberBounds.check("--service-pool", servicePool, 1, 90);
     Set<PurchaseSystem> wanted = EnumSet.copyOf(systems);
     if (earlier != null) {
       wanted.add(PurchaseSystem.EARLIER);
@@ -116,16 +150,26 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     }
     PurchaseBench.Options options =
         new PurchaseBench.Options(
-            clients, purchases, turns, Duration.ofSeconds(warmSeconds), pendingMails);
+            clients,
+            purchases,
+            turns,
+            Duration.ofSeconds(warmSeconds),
+            pendingMails,
+            workloads.stream().distinct().toList(),
+            paidOnly);
     K6CrossCheck crossCheck = k6Script == null ? null : crossCheck(k6Script, options);
     return NodeLauncher.runCommand(
         "seatkeeper-disk-",
         launcher -> {
           long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
           List<PurchaseTarget> targets = start(wanted, launcher.cleanup());
-          PurchaseReport report = new PurchaseBench(options, System.out::println).measure(targets);
+          List<PurchaseReport> reports =
+              new PurchaseBench(options, System.out::println).measure(targets);
           long after = FsyncProbe.durableWritesPerSecond(launcher.folder());
-          System.out.println(report.text());
+          reports.forEach(report -> System.out.println(report.text()));
+          if (targets.stream().anyMatch(each -> each.deployment() instanceof PostgresDeployment)) {
+            System.out.printf("%n%s%n", PurchaseReport.PEERS);
+          }
           for (PurchaseTarget target : targets) {
             if (crossCheck != null
                 && target.system() == PurchaseSystem.SEATKEEPER1
@@ -167,12 +211,19 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
           switch (system) {
             case POSTGRES -> PostgresDeployment.start(system, 0, cleanup);
             case POSTGRES3 -> PostgresDeployment.start(system, 2, cleanup);
+            case SERVICE1 -> PostgresDeployment.startService(system, 0, servicePool, cleanup);
+            case SERVICE3 -> PostgresDeployment.startService(system, 2, servicePool, cleanup);
             case SEATKEEPER1 -> oneNode(system, ProgramClasspath.STARTERS, cleanup);
             case EARLIER ->
                 oneNode(system, ProgramClasspath.at(Objects.requireNonNull(earlier)), cleanup);
             case HAPROXY3 -> ProxyProcesses.haproxy(Objects.requireNonNull(three), cleanup);
             case GATEWAY3 -> ProxyProcesses.gateway(Objects.requireNonNull(three), cleanup);
           });
+      if (targets.getLast().deployment() instanceof SeatkeeperDeployment nodes
+          && (fiveRequests || (system == PurchaseSystem.EARLIER && !nodes.canStartPurchases()))) {
+        System.out.println(system + " takes five requests per purchase.");
+        nodes.useFiveRequests();
+      }
     }
     return targets;
   }

@@ -11,18 +11,45 @@ import java.util.Set;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
-/** The results of {@code bench purchase}. Each figure is the median of the turns. */
+/**
+ * The results of {@code bench purchase} for one workload. Each figure is the median of the turns.
+ */
 final class PurchaseReport {
   private static final double MICROS_PER_MILLI = 1e3;
 
+  static final String PEERS =
+      """
+      postgres and postgres3 commit five times per purchase, without HTTP or idempotency records:
+        hold; order; buyer; booking; capture and outbox entry.
+      service1 and service3 take Seatkeeper's two requests, and commit three times:
+        hold, order and stored response; buyer and booking; capture, outbox entry and stored response.
+      A commit is on the primary's disk and, with two standbys, on one of theirs. These peers send no
+      emails or webhooks, keep no audit log, and their best available seats need not be adjacent.\
+      """;
+
+  private static final List<Target> TARGETS =
+      List.of(
+          new Target(
+              PurchaseWorkload.RANDOM, PurchaseSystem.SEATKEEPER1, PurchaseSystem.POSTGRES, 2),
+          new Target(PurchaseWorkload.RANDOM, PurchaseSystem.HAPROXY3, PurchaseSystem.POSTGRES3, 1),
+          new Target(
+              PurchaseWorkload.RANDOM, PurchaseSystem.HAPROXY3, PurchaseSystem.SERVICE3, 1.25),
+          new Target(PurchaseWorkload.BEST, PurchaseSystem.HAPROXY3, PurchaseSystem.SERVICE3, 3));
+
   private final PurchaseBench.Options options;
+  private final PurchaseWorkload workload;
   private final Set<PurchaseSystem> systems = EnumSet.noneOf(PurchaseSystem.class);
   private final Map<Key, List<Double>> values = new HashMap<>();
+
+  private record Target(
+      PurchaseWorkload workload, PurchaseSystem system, PurchaseSystem peer, double ratio) {}
 
   enum Figure {
     PAID_PER_SECOND,
     COMPLETE_PER_SECOND,
     CPU_MICROS,
+    /** The share of a core that JIT compilers took until the last payment. */
+    JIT_PERCENT,
     P50_MILLIS,
     P99_MILLIS,
     HOLD_P99_MILLIS,
@@ -36,8 +63,13 @@ final class PurchaseReport {
    */
   private record Key(PurchaseSystem system, @Nullable PurchaseStep step, Figure figure) {}
 
-  PurchaseReport(PurchaseBench.Options options) {
+  PurchaseReport(PurchaseBench.Options options, PurchaseWorkload workload) {
+    this.workload = workload;
     this.options = options;
+  }
+
+  PurchaseWorkload workload() {
+    return workload;
   }
 
   void add(PurchaseSystem system, Figure figure, double value) {
@@ -76,17 +108,26 @@ final class PurchaseReport {
     lines.add(
         String.format(
             Locale.ROOT,
-            "%n%d clients, %,d purchases in each turn, medians of %d turns",
+            "%n%s: %d clients, %,d purchases in each turn, medians of %d turns",
+            workload.title,
             options.clients(),
             options.purchases(),
             options.turns()));
-    lines.add(formatRow("", "paid/s", "x postgres", "complete/s", "CPU (us)", "in holds"));
+    lines.add(
+        formatRow("", "paid/s", "x postgres", "x service", "complete/s", "CPU (us)", "JIT (%)"));
     systems.forEach(system -> lines.add(summary(system)));
+    for (Target target : TARGETS) {
+      double ratio = paidRatio(target.system, target.peer);
+      if (target.workload == workload && Double.isFinite(ratio)) {
+        lines.add(formatTarget(target.system + " against " + target.peer, ratio, target.ratio));
+      }
+    }
     for (PurchaseSystem system : systems) {
       lines.add("");
       lines.add(formatRow(system.toString(), "p50 (ms)", "p99 (ms)", "CPU (us)"));
       for (PurchaseStep step : PurchaseStep.values()) {
-        if (values.containsKey(new Key(system, step, Figure.CPU_MICROS))) {
+        if (values.containsKey(new Key(system, step, Figure.CPU_MICROS))
+            || values.containsKey(new Key(system, step, Figure.P50_MILLIS))) {
           lines.add(
               formatRow(
                   "  " + step,
@@ -103,15 +144,29 @@ final class PurchaseReport {
   }
 
   private String summary(PurchaseSystem system) {
-    double paid = median(system, null, Figure.PAID_PER_SECOND);
-    double cpu = median(system, null, Figure.CPU_MICROS);
     return formatRow(
         system.toString(),
-        formatNumber(paid, 0),
-        formatNumber(paid / median(system.peer(), null, Figure.PAID_PER_SECOND), 2),
+        formatNumber(median(system, null, Figure.PAID_PER_SECOND), 0),
+        formatNumber(paidRatio(system, system.peer()), 2),
+        formatNumber(paidRatio(system, system.service()), 2),
         formatNumber(median(system, null, Figure.COMPLETE_PER_SECOND), 0),
-        formatNumber(cpu, 0),
-        formatNumber(cpu / median(system, PurchaseStep.HOLD, Figure.CPU_MICROS), 0));
+        formatNumber(median(system, null, Figure.CPU_MICROS), 0),
+        formatNumber(median(system, null, Figure.JIT_PERCENT), 0));
+  }
+
+  private double paidRatio(PurchaseSystem system, PurchaseSystem peer) {
+    return median(system, null, Figure.PAID_PER_SECOND)
+        / median(peer, null, Figure.PAID_PER_SECOND);
+  }
+
+  static String formatTarget(String name, double ratio, double target) {
+    return String.format(
+        Locale.ROOT,
+        "%s: %.2f x (target %.2f x, %s)",
+        name,
+        ratio,
+        target,
+        ratio >= target ? "met" : "missed");
   }
 
   private String formatBacklog(PurchaseSystem system) {

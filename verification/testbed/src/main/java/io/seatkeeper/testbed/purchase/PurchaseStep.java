@@ -10,6 +10,10 @@ enum PurchaseStep {
   ORDER,
   BUYER,
   PAYMENT,
+  /** Token, hold and order in one request. */
+  START,
+  /** Buyer and payment in one request. */
+  PAY,
   TICKETS,
   /** Sent by the server. */
   WEBHOOK,
@@ -20,7 +24,8 @@ enum PurchaseStep {
   /** Not part of a purchase: joins the waiting list, with a secret key. */
   WAIT;
 
-  static final List<PurchaseStep> UP_TO_PAYMENT = List.of(TOKEN, HOLD, ORDER, BUYER, PAYMENT);
+  static final List<PurchaseStep> TWO_REQUESTS = List.of(START, PAY);
+  static final List<PurchaseStep> FIVE_REQUESTS = List.of(TOKEN, HOLD, ORDER, BUYER, PAYMENT);
 
   @Override
   public String toString() {

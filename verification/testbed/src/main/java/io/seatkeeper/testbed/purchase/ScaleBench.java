@@ -67,7 +67,7 @@ record ScaleBench(int shards, int purchases, Duration settle) {
 
   private static void sell(SeatkeeperDeployment nodes, PurchaseTarget target, List<Purchase> some)
       throws IOException, InterruptedException {
-    List<PurchaseStep> steps = new ArrayList<>(PurchaseStep.UP_TO_PAYMENT);
+    List<PurchaseStep> steps = new ArrayList<>(PurchaseStep.TWO_REQUESTS);
     steps.add(PurchaseStep.TICKETS);
     try (PurchaseLoad load = new PurchaseLoad(target, CLIENTS)) {
       load.run(some, steps);

@@ -34,12 +34,9 @@ final class SeatkeeperDeployment implements Deployment {
   private final List<Integer> gatewayPorts;
   private final MessageSink mails;
   private final MessageSink webhooks;
-  private long nextNumber;
-
-  /** The first event is for holds that are released again. */
-  private long nextPair = Purchase.PER_EVENT;
-
-  private long pairsOnSale;
+  private final SeatSupply supply = new SeatSupply();
+  private List<PurchaseStep> steps = PurchaseStep.TWO_REQUESTS;
+  private boolean hasEventForHolds;
 
   private SeatkeeperDeployment(
       LocalCluster cluster,
@@ -141,10 +138,11 @@ final class SeatkeeperDeployment implements Deployment {
 
   /** The number of prepared purchases. Each ends with one email and one webhook. */
   long purchases() {
-    return nextPair - Purchase.PER_EVENT;
+    return supply.purchases();
   }
 
-  void awaitMessages() throws IOException, InterruptedException {
+  @Override
+  public void finishPurchases() throws IOException, InterruptedException {
     webhooks.await(purchases());
     mails.await(purchases());
   }
@@ -162,20 +160,31 @@ final class SeatkeeperDeployment implements Deployment {
 
   @Override
   public List<PurchaseStep> stepsUpToPayment() {
-    return PurchaseStep.UP_TO_PAYMENT;
+    return steps;
+  }
+
+  void useFiveRequests() {
+    steps = PurchaseStep.FIVE_REQUESTS;
+  }
+
+  /** False for a build from before purchases in two requests. */
+  boolean canStartPurchases() throws IOException, OnSaleException, InterruptedException {
+    return read(urls().getFirst(), "/openapi.json").contains("startPurchase");
+  }
+
+  String read(URI node, String path) throws IOException, OnSaleException, InterruptedException {
+    try (EventSetup setup = new EventSetup(node, cluster.secretKey())) {
+      return setup.read(path);
+    }
   }
 
   @Override
-  public List<Purchase> prepare(int purchases)
+  public List<Purchase> prepare(int purchases, PurchaseWorkload workload)
       throws IOException, OnSaleException, InterruptedException {
-    List<Purchase> prepared = new ArrayList<>();
-    while (prepared.size() < purchases) {
-      prepared.add(new Purchase(nextNumber++, nextPair++));
-    }
-    for (; pairsOnSale < nextPair; pairsOnSale += Purchase.PER_EVENT) {
-      putOnSale(HttpPurchaseProtocol.eventKey(pairsOnSale));
-    }
-    return prepared;
+    return supply.take(
+        purchases,
+        workload,
+        event -> putOnSale(HttpPurchaseProtocol.eventKey(event * Purchase.PER_EVENT)));
   }
 
   /** Puts events on sale, and returns purchases that take turns among them. Call it once. */
@@ -191,18 +200,20 @@ final class SeatkeeperDeployment implements Deployment {
 
   /** Puts an event on sale for another program, whose purchases count as prepared. */
   String prepareEvent(int purchases) throws IOException, OnSaleException, InterruptedException {
-    String event = "other-" + prepare(purchases).getFirst().number;
+    String event = "other-" + prepare(purchases, PurchaseWorkload.BEST).getFirst().number;
     putOnSale(event);
     return event;
   }
 
-  /** Buyers who release their seats again. Call it after {@link #prepare}. */
-  List<Purchase> prepareHolds(int holds) {
-    List<Purchase> prepared = new ArrayList<>();
-    while (prepared.size() < holds) {
-      prepared.add(new Purchase(nextNumber++, prepared.size() % Purchase.PER_EVENT));
+  /** Buyers who release their seats again. */
+  List<Purchase> prepareHolds(int holds) throws IOException, OnSaleException, InterruptedException {
+    if (!hasEventForHolds) {
+      putOnSale(HttpPurchaseProtocol.eventKey(0));
+      hasEventForHolds = true;
     }
-    return prepared;
+    return LongStream.range(0, holds)
+        .mapToObj(each -> new Purchase(each, each % Purchase.PER_EVENT))
+        .toList();
   }
 
   private void putOnSale(String event) throws IOException, OnSaleException, InterruptedException {

@@ -102,7 +102,7 @@ public final class TourBenchCommand implements Callable<Integer> {
         cluster,
         KeysFile.publicKey(cluster.keysFile()),
         seats / 2,
-        PurchaseStep.UP_TO_PAYMENT);
+        PurchaseStep.TWO_REQUESTS);
     send(
         "waiting-list entries",
         cluster,
