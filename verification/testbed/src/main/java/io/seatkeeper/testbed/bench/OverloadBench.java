@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.bench;
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.testbed.bench.OverloadReport.Phase;
+import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.harness.BenchNode;
 import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.harness.NodeLauncher;
@@ -53,7 +54,7 @@ final class OverloadBench {
    *
    * @param warmSeconds the longest warm-up
    * @param seconds the duration of an overload phase
-   * @param turns measurements of each phase
+   * @param turns measurements at three times the peak
    * @param compete whether another program takes half of the node's core
    */
   record Options(
@@ -75,7 +76,7 @@ final class OverloadBench {
     int cores = Runtime.getRuntime().availableProcessors();
     new PinnedCpuCore(options.loadCore()).pinThisProcess();
     List<String> onNodeCore = new PinnedCpuCore(options.nodeCore()).commandPrefix();
-    BenchNode node = launcher.startNode(onNodeCore, "-Xmx2048m", "");
+    BenchNode node = launcher.startNode(onNodeCore, "-Xmx4096m", "");
     DoubleSupplier competingShare = () -> 0;
     if (options.compete()) {
       competingShare = launcher.cleanup().add(CpuLoadProcess.start(onNodeCore))::coreShare;
@@ -90,7 +91,12 @@ final class OverloadBench {
       setup.importDrawing(CHART, BenchmarkVenue.drawing("House", PLACES));
     }
     try (OpenLoopLoadGenerator generator =
-        OpenLoopLoadGenerator.open(node.url(), CHART, key, options.connections())) {
+        OpenLoopLoadGenerator.open(
+            node.url(),
+            CHART,
+            key,
+            KeysFile.publicKey(launcher.keysFile()),
+            options.connections())) {
       warmUp(node, generator);
       int atOnce = 0;
       double best = 0;
@@ -102,13 +108,12 @@ final class OverloadBench {
         best = Math.max(best, seats);
       }
       List<Phase> three = new ArrayList<>();
-      List<Phase> ten = new ArrayList<>();
+
       for (int turn = 0; turn < options.turns(); turn++) {
         three.add(measureOverload(node, generator, atOnce, 3));
-        ten.add(measureOverload(node, generator, atOnce, 10));
       }
-      return new OverloadReport(
-          cores, competingShare.getAsDouble(), Phase.median(three), Phase.median(ten));
+      Phase ten = measureOverload(node, generator, atOnce, 10);
+      return new OverloadReport(cores, competingShare.getAsDouble(), Phase.median(three), ten);
     }
   }
 
@@ -140,12 +145,12 @@ final class OverloadBench {
   private Phase measureOverload(
       NodeProcess node, OpenLoopLoadGenerator generator, int atOnce, int times)
       throws OnSaleException, IOException, InterruptedException {
+    reset(node, generator);
     double best = measurePeakRate(generator, atOnce);
     double people = best / SEATS_EACH;
     OpenLoopStatistics before =
         generator.runAtRate(people * CALM, CALM_SECONDS, expectedSeats(best * CALM, CALM_SECONDS));
-    generator.drain();
-    generator.deleteUsedEvents();
+    reset(node, generator);
     long heapBefore = NodeMemoryProbe.liveHeapBytes(node.pid());
     long rssBefore = NodeMemoryProbe.residentBytes(node.pid());
     progress.accept(
@@ -155,8 +160,7 @@ final class OverloadBench {
             people * times, options.seconds(), expectedSeats(best, options.seconds()));
     long rssAfter = NodeMemoryProbe.residentBytes(node.pid());
     OpenLoopStatistics after = generator.runAtRate(people * CALM, CALM_SECONDS, 0);
-    generator.drain();
-    generator.deleteUsedEvents();
+    reset(node, generator);
     long heapAfter = NodeMemoryProbe.liveHeapBytes(node.pid());
     Phase storm =
         new Phase(
@@ -167,6 +171,16 @@ final class OverloadBench {
             new OverloadReport.Memory(heapBefore, heapAfter, rssBefore, rssAfter));
     progress.accept(storm.summary());
     return storm;
+  }
+
+  /** The peak and the overload both start on an idle node, without a backlog of indexing. */
+  private void reset(NodeProcess node, OpenLoopLoadGenerator generator)
+      throws IOException, OnSaleException, InterruptedException {
+    generator.drain();
+    generator.deleteUsedEvents();
+    if (!CpuMeter.awaitIdle(List.of(node.pid()))) {
+      progress.accept("The node is still busy, which slows the next measurement.");
+    }
   }
 
   private static long expectedSeats(double perSecond, int seconds) {

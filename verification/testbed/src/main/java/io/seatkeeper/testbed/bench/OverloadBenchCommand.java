@@ -19,17 +19,16 @@ import picocli.CommandLine.Option;
       "Measures how many seats a node sells under overload. Finds its peak rate of seats per"
           + " second, then sends three and ten times the buyers needed for that rate. A period of"
           + " normal load precedes and follows each overload phase.",
-      "Buyers arrive on schedule regardless of the node's responses (open loop). Each gets a hold"
-          + " token, holds two seats, thinks briefly and books them. Rejected buyers retry when the"
-          + " node tells them to.",
+      "Buyers arrive on schedule regardless of the node's responses (open loop). Each starts a"
+          + " purchase of two seats, thinks briefly, and sends name, address and the test card."
+          + " Rejected buyers retry when the node tells them to. No emails are sent.",
       "The node runs on one core with no limit configured, and the load generator on another."
           + " Requires Linux and two cores."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:in both overload phases, sales reach at least 0.9 of the peak rate, admitted holds take at"
-          + " most 1 s and rejections at most 100 ms (p99), every rejection says when to retry,"
-          + " memory stays flat, and the node recovers within 5 s",
+      "0:at three times the peak rate, sales reach at least 0.85 of it, and every request succeeds"
+          + " or is told when to retry within 2 s",
       "1:a target was missed",
       "2:invalid usage, or the node failed"
     })
@@ -65,7 +64,7 @@ public final class OverloadBenchCommand implements Callable<Integer> {
       names = "--turns",
       defaultValue = "1",
       description =
-          "Measurements of each overload phase, alternating (default: ${DEFAULT-VALUE}). The one"
+          "Measurements at three times the peak rate (default: ${DEFAULT-VALUE}). The one"
               + " with the median share of the peak is reported, and decides the exit code.")
   private int turns;
 

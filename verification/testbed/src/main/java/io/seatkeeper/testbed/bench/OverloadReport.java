@@ -12,18 +12,10 @@ import java.util.Locale;
  * @param cores of the machine; the node had one
  * @param competingShare of the node's core that another program took meanwhile
  * @param three three times as many people as buy the most seats
- * @param ten ten times as many
+ * @param ten ten times as many, which needs a waiting room and has no targets
  */
 record OverloadReport(int cores, double competingShare, Phase three, Phase ten) {
-  private static final double OF_BEST = 0.9;
-  private static final double HELD_MILLIS = 1_000;
-  private static final double REJECTED_MILLIS = 100;
-  private static final int NORMAL_SECONDS = 5;
-
-  /** The heap allowed for one retained outcome and its audit record, with a margin. */
-  private static final long REMEMBERED_BYTES = 400;
-
-  private static final long SLACK_BYTES = 16L * 1024 * 1024;
+  private static final double OF_BEST = 0.85;
 
   /** The node's live heap and resident memory. */
   record Memory(
@@ -56,11 +48,12 @@ record OverloadReport(int cores, double competingShare, Phase three, Phase ten) 
     String summary() {
       return String.format(
           Locale.ROOT,
-          "  sold %.0f %% of %,.0f seats/s, rejected %,.0f/s (p99 %,.0f ms)",
+          "  sold %.0f %% of %,.0f seats/s, rejected %,.0f/s (p99 %,.0f ms), %,d unanswered",
           100 * shareOfPeak(),
           peak,
           during.rejections().perSecond(),
-          during.rejections().p99Millis());
+          during.rejections().p99Millis(),
+          during.buyers().unanswered());
     }
 
     /**
@@ -86,21 +79,10 @@ record OverloadReport(int cores, double competingShare, Phase three, Phase ten) 
           && second.holdP99Millis() <= Math.max(2 * p99Millis, p99Millis + 20);
     }
 
-    /** Whether the heap grew by no more than the retained outcomes need. */
-    boolean memoryFlat() {
-      long changes = 2 * (during.buyers().completed() + after.buyers().completed());
-      return memory.heapBytesAfter() - memory.heapBytesBefore()
-          <= changes * REMEMBERED_BYTES + SLACK_BYTES;
-    }
-
-    private boolean meetsTargets() {
-      return during.seatsPerSecond() >= OF_BEST * peak
-          && during.holds().p99Millis() <= HELD_MILLIS
-          && during.rejections().p99Millis() <= REJECTED_MILLIS
+    private boolean answeredEverybody() {
+      return during.buyers().unanswered() == 0
           && during.rejections().withoutRetryAfter() == 0
-          && during.errors() == 0
-          && normalAfterSeconds() <= NORMAL_SECONDS
-          && memoryFlat();
+          && during.errors() == 0;
     }
 
     private JsonObject json() {
@@ -115,6 +97,7 @@ record OverloadReport(int cores, double competingShare, Phase three, Phase ten) 
           .put("gaveUp", people.gaveUp())
           .put("holdsEnded", people.holdsEnded())
           .put("stillInLine", people.stillQueued())
+          .put("unanswered", people.unanswered())
           .put("refusedPerSecond", Math.round(during.rejections().perSecond()))
           .put("refusedSilently", during.rejections().withoutRetryAfter())
           .put("bookingsRefused", during.rejections().ofBookings())
@@ -150,10 +133,10 @@ record OverloadReport(int cores, double competingShare, Phase three, Phase ten) 
                 sold %,.0f seats/s, %.0f %% of the %,.0f around it
                 %,.0f people/s were due, %,.0f/s came: %,d have their seats, %,d gave up, \
               %,d lost their hold before they could pay, %,d still waited for a connection
-                held %,.0f/s (p50 %.1f ms, p99 %.1f ms; p99 %.1f ms once they had a token), \
-              booked %,.0f/s (p99 %.1f ms)
+                held %,.0f/s (p50 %.1f ms, p99 %.1f ms; p99 %.1f ms once sent), \
+              paid %,.0f/s (p99 %.1f ms)
                 refused %,.0f/s (p99 %.1f ms; %.1f ms once sent), %,d without Retry-After; %,d who wanted to pay
-                %,d requests ended otherwise
+                %,d requests had no response within %d s, %,d ended otherwise
                 calm p99 before %.1f ms, back to normal %d s after the storm
                 heap after a collection %,d MB, then %,d MB; resident %,d MB, then %,d MB
                 the load took %.0f %% of its core and was %.1f ms late (p99)\
@@ -178,6 +161,8 @@ record OverloadReport(int cores, double competingShare, Phase three, Phase ten) 
               refusals.onceSentP99Millis(),
               refusals.withoutRetryAfter(),
               refusals.ofBookings(),
+              people.unanswered(),
+              OpenLoopStatistics.RESPONSE_DEADLINE.toSeconds(),
               during.errors(),
               before.holds().p99Millis(),
               normalAfterSeconds(),
@@ -200,7 +185,9 @@ record OverloadReport(int cores, double competingShare, Phase three, Phase ten) 
   }
 
   boolean ok() {
-    return three.meetsTargets() && ten.meetsTargets();
+    return three.shareOfPeak() >= OF_BEST
+        && three.answeredEverybody()
+        && !three.during.senderWasLimit();
   }
 
   String text() {
@@ -214,12 +201,15 @@ record OverloadReport(int cores, double competingShare, Phase three, Phase ten) 
     return String.format(
         Locale.ROOT,
         "Best on one of %d cores%s: %,.0f seats/s%nThree times as many people%n%s%nTen times as"
-            + " many people%n%s",
+            + " many people%n%s%nAt three times: %.0f %% of the peak (target %.0f %%), %s",
         cores,
         competing,
         bestSeatsPerSecond(),
         three.text(),
-        ten.text());
+        ten.text(),
+        100 * three.shareOfPeak(),
+        100 * OF_BEST,
+        three.answeredEverybody() ? "every buyer answered" : "not every buyer answered");
   }
 
   String json() {

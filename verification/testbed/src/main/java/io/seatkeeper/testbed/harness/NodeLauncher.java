@@ -55,7 +55,7 @@ public record NodeLauncher(Path folder, ShutdownCleanup cleanup) {
     if (!settings.isEmpty()) {
       arguments.addAll(writeConfig("node.yaml", settings));
     }
-    Path keys = folder.resolve("keys");
+    Path keys = keysFile();
     String data = folder.resolve("data").toString();
     arguments.addAll(List.of("--data", data, "--port", "0", "--keys-file", keys.toString()));
     NodeProcess node = serve(folder.resolve("node.log"), prefix, jvmOptions, arguments);
@@ -73,6 +73,11 @@ public record NodeLauncher(Path folder, ShutdownCleanup cleanup) {
         """
             .formatted(nodePorts.stream().map(port -> "'127.0.0.1:" + port + "'").toList());
     return serve(log, List.of(), jvmOptions, writeConfig("gateway.yaml", settings));
+  }
+
+  /** The API keys of the node that {@link #startNode} starts. */
+  public Path keysFile() {
+    return folder.resolve("keys");
   }
 
   private List<String> writeConfig(String name, String settings) throws IOException {

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.stream.Stream;
 
 /**
  * The queue of buyers waiting for a connection. Those already admitted by the node go first,
@@ -12,7 +13,7 @@ final class ConnectionWaitQueue {
   private final Deque<OpenLoopBuyer> others = new ArrayDeque<>();
 
   void add(OpenLoopBuyer openLoopBuyer) {
-    (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN ? others : admitted).add(openLoopBuyer);
+    (openLoopBuyer.step == OpenLoopBuyer.Step.HOLD ? others : admitted).add(openLoopBuyer);
   }
 
   boolean isEmpty() {
@@ -29,6 +30,9 @@ final class ConnectionWaitQueue {
 
   void dropBuyersWithoutHolds() {
     others.clear();
-    admitted.removeIf(openLoopBuyer -> openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING);
+  }
+
+  Stream<OpenLoopBuyer> stream() {
+    return Stream.concat(admitted.stream(), others.stream());
   }
 }

@@ -1,8 +1,7 @@
 package io.seatkeeper.testbed.load;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
@@ -27,12 +26,18 @@ final class LoadEventSupply implements AutoCloseable {
   private static final int AHEAD = 3;
 
   private static final int LIKED_SEED = 1;
+  private static final String PRICES =
+      """
+      {"currency": "EUR", "feePerTicket": 150, "feePerOrder": 0,
+       "ticketTypes": [{"key": "adult", "name": "Adult"}],
+       "prices": [{"category": "1", "ticketType": "adult", "amount": 12000}]}
+      """;
 
   private final ConnectionPool pool;
   private final RetryingCaller caller;
   private final String chart;
   private final String run;
-  private final List<byte[]> pairs;
+  private final List<String> pairs;
   private final ConcurrentLinkedQueue<OverloadTestEvent> ahead = new ConcurrentLinkedQueue<>();
   private final List<OverloadTestEvent> old = new ArrayList<>();
   private final Deque<OverloadTestEvent.Pair> givenBack = new ArrayDeque<>();
@@ -44,7 +49,7 @@ final class LoadEventSupply implements AutoCloseable {
   private int taken;
 
   private LoadEventSupply(
-      ConnectionPool pool, RetryingCaller caller, String chart, String run, List<byte[]> pairs) {
+      ConnectionPool pool, RetryingCaller caller, String chart, String run, List<String> pairs) {
     this.pool = pool;
     this.caller = caller;
     this.chart = chart;
@@ -54,7 +59,7 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   /**
-   * Puts the first events on sale. The chart must have two adjacent seats.
+   * Puts the first events on sale. The chart must have two adjacent seats, and only category 1.
    *
    * @param run the prefix of the events' keys
    */
@@ -85,16 +90,12 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   /** Returns adjacent pairs in a fixed, shuffled order. */
-  private static List<byte[]> shuffledSeatPairs(ClientVenueModel venue) throws OnSaleException {
-    List<byte[]> pairs = new ArrayList<>();
+  private static List<String> shuffledSeatPairs(ClientVenueModel venue) throws OnSaleException {
+    List<String> pairs = new ArrayList<>();
     for (int seat = 0; seat + 1 < venue.objectCount(); seat++) {
       if (!venue.isArea(seat) && seat + 1 < venue.runEnd(seat)) {
-        List<ObjectQuantity> two =
-            List.of(
-                new ObjectQuantity(venue.label(seat), 1),
-                new ObjectQuantity(venue.label(++seat), 1));
-        String json = ObjectQuantity.json(two).encode();
-        pairs.add(json.substring(1, json.length() - 1).getBytes(UTF_8));
+        JsonObject first = JsonObject.of("label", venue.label(seat));
+        pairs.add(JsonArray.of(first, JsonObject.of("label", venue.label(++seat))).encode());
       }
     }
     if (pairs.isEmpty()) {
@@ -109,6 +110,7 @@ final class LoadEventSupply implements AutoCloseable {
     String event = run + "-" + number;
     JsonObject body = new JsonObject().put("key", event).put("chart", chart).put("name", event);
     callOrFail(caller, LoadHttpRequest.post("/v1/events", event, body.encode()));
+    callOrFail(caller, LoadHttpRequest.put("/v1/events/" + event + "/prices", PRICES));
     return event;
   }
 
@@ -191,7 +193,7 @@ final class LoadEventSupply implements AutoCloseable {
     givenBack.clear();
     loadEvent = null;
     for (OverloadTestEvent each : old) {
-      callOrFail(caller, LoadHttpRequest.delete("/v1/events/" + each.key()));
+      callOrFail(caller, LoadHttpRequest.delete("/v1/events/" + each.key() + "?over=true"));
       // A node of an older build has forgotten it by now, and refuses.
       var _ = caller.call(LoadHttpRequest.delete("/v1/deleted-events/" + each.key()), () -> 0.5);
     }

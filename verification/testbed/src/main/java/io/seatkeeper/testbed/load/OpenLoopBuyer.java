@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated buyer of two seats, and their progress through the purchase. */
 final class OpenLoopBuyer {
-  private static final byte[] NONE = {};
 
-  /** Makes the idempotency keys and the order reference unique. */
+  /** Makes the idempotency keys and the address unique. */
   final long number;
 
-  Step step = Step.TOKEN;
-  byte[] holdToken = NONE;
+  Step step = Step.HOLD;
+  String order = "";
+  String orderKey = "";
   OverloadTestEvent.@Nullable Pair seats;
 
   /** Rejections in the current step. */
@@ -24,16 +24,15 @@ final class OpenLoopBuyer {
 
   long sentNanos;
 
-  long tokenReceivedNanos;
-
   long wakeNanos;
 
   /** The next buyer in the same slot of the timer wheel. */
   @Nullable OpenLoopBuyer next;
 
   enum Step {
-    TOKEN,
+    /** Holds the seats and opens their order. */
     HOLD,
+    /** Sends the buyer and pays. */
     BOOKING
   }
 

@@ -1,20 +1,25 @@
 package io.seatkeeper.testbed.load;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.seatkeeper.testbed.driver.NonBlockingConnectionPool;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * An open-loop load generator: buyers of two seats each arrive at a set rate regardless of the
  * node's responses, because real buyers do not stay away when a shop is slow.
  *
- * <p>Each gets a hold token, holds two seats, thinks briefly, books them and leaves. A rejected
- * buyer retries as the shop's page does, and gives up after {@value #MAX_REFUSALS} consecutive
+ * <p>Each starts a purchase, thinks briefly, pays with the test card and leaves. A rejected buyer
+ * retries as the shop's page does, and gives up after {@value #MAX_REFUSALS} consecutive
  * rejections.
  *
  * <p>A request occupies a connection until its response arrives. When all connections are busy,
@@ -26,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 public final class OpenLoopLoadGenerator implements AutoCloseable {
   static final int MAX_REFUSALS = 8;
 
-  /** Longer than an overload phase. A buyer whose token expires gets another. */
+  /** Longer than an overload phase. */
   private static final long HOLD_MILLIS = 30_000;
 
   private static final long LEAST_THINKING_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -39,6 +44,9 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
 
   private static final long MAX_LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final byte[] ORDER = "\"order\":\"".getBytes(UTF_8);
+  private static final byte[] KEY = "\"key\":\"".getBytes(UTF_8);
+  private static final byte[] CAPTURED = "\"state\":\"captured\"".getBytes(UTF_8);
   private static final int CONFLICT = 409;
   private static final int GONE = 410;
   private static final int TOO_MANY = 429;
@@ -52,6 +60,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   private final NonBlockingConnectionPool<OpenLoopBuyer> connections;
   private final BuyerTimerWheel buyerTimerWheel = new BuyerTimerWheel(System.nanoTime());
   private final ConnectionWaitQueue queue = new ConnectionWaitQueue();
+  private final Set<OpenLoopBuyer> inFlight = new HashSet<>();
   private OpenLoopRecorder recorder = new OpenLoopRecorder(0, 1, System.nanoTime());
   private Arrivals arrivals = new Arrivals(0, 0);
   private long buyerCount;
@@ -63,22 +72,23 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   private record Arrivals(double perSecond, int atOnce) {}
 
   private OpenLoopLoadGenerator(
-      InetSocketAddress address, String secretKey, String run, LoadEventSupply loadEventSupply)
+      InetSocketAddress address, String publicKey, LoadEventSupply loadEventSupply)
       throws IOException {
-    this.requests = new PurchaseRequestEncoder(address, secretKey, run, HOLD_MILLIS);
+    this.requests = new PurchaseRequestEncoder(address, publicKey, HOLD_MILLIS);
     this.loadEventSupply = loadEventSupply;
     this.connections = new NonBlockingConnectionPool<>(address, response, new ResponseHandler());
   }
 
   /** Puts events on sale for an existing chart, and connects. */
-  public static OpenLoopLoadGenerator open(URI url, String chart, String secretKey, int connections)
+  public static OpenLoopLoadGenerator open(
+      URI url, String chart, String secretKey, String publicKey, int connections)
       throws OnSaleException, InterruptedException {
     String run = LoadHttpRequest.randomHex(6);
     LoadEventSupply loadEventSupply = LoadEventSupply.open(url, secretKey, chart, run);
     try {
       OpenLoopLoadGenerator generator =
           new OpenLoopLoadGenerator(
-              new NodeEndpointHealth(url).address(), secretKey, run, loadEventSupply);
+              new NodeEndpointHealth(url).address(), publicKey, loadEventSupply);
       try {
         generator.connections.open(connections);
         return generator;
@@ -133,6 +143,8 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       nowNanos = System.nanoTime();
     }
     measured.recordStillQueued(queue.size());
+    Stream.concat(queue.stream(), inFlight.stream())
+        .forEach(buyer -> measured.recordWait(endNanos - buyer.dueNanos));
     return measured.statistics(
         (nowNanos - startNanos) / 1e9, threads.getCurrentThreadCpuTime() - startThreadNanos);
   }
@@ -175,10 +187,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
 
   private void sendNextRequest(OpenLoopBuyer openLoopBuyer) throws IOException {
     openLoopBuyer.sentNanos = System.nanoTime();
-    if (openLoopBuyer.step == OpenLoopBuyer.Step.TOKEN) {
-      connections.send(openLoopBuyer, requests.encodeTokenRequest());
-      return;
-    }
+
     OverloadTestEvent.Pair seats =
         openLoopBuyer.seats == null ? loadEventSupply.takeSeatPair() : openLoopBuyer.seats;
     if (seats == null) {
@@ -187,6 +196,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       return;
     }
     openLoopBuyer.seats = seats;
+    inFlight.add(openLoopBuyer);
     connections.send(
         openLoopBuyer,
         openLoopBuyer.step == OpenLoopBuyer.Step.HOLD
@@ -241,22 +251,17 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     public void onResponse(OpenLoopBuyer openLoopBuyer) throws IOException {
       long nowNanos = System.nanoTime();
       long takenNanos = nowNanos - openLoopBuyer.dueNanos;
-      int status = response.status();
-      if (status >= 300) {
+      inFlight.remove(openLoopBuyer);
+      recorder.recordWait(takenNanos);
+      if (response.status() >= 300) {
         onRejection(openLoopBuyer, takenNanos, nowNanos);
         return;
       }
       switch (openLoopBuyer.step) {
-        case TOKEN -> {
-          if (openLoopBuyer.number >= firstOfRun) {
-            openLoopBuyer.holdToken = response.holdToken();
-            openLoopBuyer.advanceTo(OpenLoopBuyer.Step.HOLD);
-            openLoopBuyer.tokenReceivedNanos = nowNanos;
-            sendNextRequest(openLoopBuyer);
-          }
-        }
         case HOLD -> {
-          recorder.recordHold(takenNanos, nowNanos - openLoopBuyer.tokenReceivedNanos, nowNanos);
+          recorder.recordHold(takenNanos, nowNanos - openLoopBuyer.sentNanos, nowNanos);
+          openLoopBuyer.order = response.stringAfter(ORDER);
+          openLoopBuyer.orderKey = response.stringAfter(KEY);
           openLoopBuyer.advanceTo(OpenLoopBuyer.Step.BOOKING);
           if (arrivals.atOnce() > 0) {
             openLoopBuyer.dueNanos = nowNanos;
@@ -265,7 +270,14 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
             scheduleAfter(openLoopBuyer, random.nextLong(LEAST_THINKING_NANOS, MAX_THINKING_NANOS));
           }
         }
-        case BOOKING -> recorder.recordBooking(takenNanos);
+        case BOOKING -> {
+          if (response.bodyContains(CAPTURED)) {
+            recorder.recordBooking(takenNanos);
+          } else {
+            // The payment is still in progress.
+            scheduleRetry(openLoopBuyer, 0);
+          }
+        }
       }
     }
 
@@ -287,9 +299,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
         scheduleRetry(openLoopBuyer, response.retryAfterSeconds());
       } else if (booking && (status == GONE || status == CONFLICT)) {
         recorder.recordExpiredHold();
-      } else if (status == GONE) {
-        openLoopBuyer.advanceTo(OpenLoopBuyer.Step.TOKEN);
-        queue.add(openLoopBuyer);
+
       } else {
         onConnectionLost(openLoopBuyer);
       }
@@ -298,6 +308,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     /** The outcome is unknown: repeats a booking, or holds other seats. */
     @Override
     public void onConnectionLost(OpenLoopBuyer openLoopBuyer) {
+      inFlight.remove(openLoopBuyer);
       recorder.recordError();
       if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING) {
         openLoopBuyer.seats = null;

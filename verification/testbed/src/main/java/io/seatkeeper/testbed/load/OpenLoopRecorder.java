@@ -26,6 +26,7 @@ final class OpenLoopRecorder {
   private long otherwise;
   private long came;
   private long gaveUp;
+  private long unanswered;
   private long holdsEnded;
   private int stillInLine;
 
@@ -52,6 +53,11 @@ final class OpenLoopRecorder {
     late.recordValueWithCount(micros(nanos), count);
   }
 
+  /** Records how long a request waited for its response, or has waited when the interval ends. */
+  void recordWait(long nanos) {
+    unanswered += nanos > OpenLoopStatistics.RESPONSE_DEADLINE.toNanos() ? 1 : 0;
+  }
+
   void recordStillQueued(int count) {
     stillInLine = count;
   }
@@ -59,7 +65,7 @@ final class OpenLoopRecorder {
   /**
    * Records a hold.
    *
-   * @param preparedNanos the time since the buyer got a token
+   * @param preparedNanos the time since the request was sent
    */
   void recordHold(long takenNanos, long preparedNanos, long nowNanos) {
     preparedHolds.recordValue(micros(preparedNanos));
@@ -121,7 +127,8 @@ final class OpenLoopRecorder {
             bookings.getTotalCount(),
             gaveUp,
             holdsEnded,
-            stillInLine),
+            stillInLine,
+            unanswered),
         summarise(holds, takenSeconds),
         percentileMillis(preparedHolds, 99),
         summarise(bookings, takenSeconds),

@@ -1,14 +1,15 @@
 package io.seatkeeper.testbed.load;
 
+import java.time.Duration;
 import java.util.List;
 
 /**
  * The statistics of one interval of an open-loop sale.
  *
  * @param seatsPerSecond sold
- * @param holds that were let in, with the token that each of them needs first
- * @param preparedHoldP99Millis how long holds took once their people had the token
- * @param bookings that were carried out
+ * @param holds that were let in, each with its order
+ * @param preparedHoldP99Millis how long holds took without the wait for a connection
+ * @param bookings payments that were captured
  * @param errors requests answered in no way that belongs to a sale, or not at all
  * @param seconds one by one
  * @param sender of all this
@@ -23,6 +24,9 @@ public record OpenLoopStatistics(
     long errors,
     List<Second> seconds,
     Sender sender) {
+  /** A request counts as unanswered after this time, including its wait for a connection. */
+  public static final Duration RESPONSE_DEADLINE = Duration.ofSeconds(2);
+
   private static final double NEARLY_ALL = 0.98;
 
   public OpenLoopStatistics {
@@ -37,6 +41,7 @@ public record OpenLoopStatistics(
    * @param gaveUp after too many rejections
    * @param holdsEnded holds that expired before payment
    * @param stillQueued buyers waiting for a connection at the end
+   * @param unanswered requests without a response within {@link #RESPONSE_DEADLINE}
    */
   public record Buyers(
       double offeredPerSecond,
@@ -44,7 +49,8 @@ public record OpenLoopStatistics(
       long completed,
       long gaveUp,
       long holdsEnded,
-      long stillQueued) {}
+      long stillQueued,
+      long unanswered) {}
 
   /** Successful requests, with latency from the intended send time. */
   public record Responses(double perSecond, double p50Millis, double p99Millis) {}

@@ -1,19 +1,18 @@
 package io.seatkeeper.testbed.load;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
 
 /** An event on sale in an overload test, whose seats are sold in adjacent pairs. */
 final class OverloadTestEvent {
   private final String event;
-  private final byte[] path;
-  private final List<byte[]> pairs;
+  private final String path;
+  private final List<String> pairs;
 
-  /** Each pair is two labels as JSON strings with a comma between them, in order of sale. */
-  OverloadTestEvent(String event, List<byte[]> pairs) {
+  /** Each pair is the JSON array of its two items, in order of sale. */
+  OverloadTestEvent(String event, List<String> pairs) {
     this.event = event;
-    this.path = ("/v1/events/" + event).getBytes(UTF_8);
+    this.path = "/v1/events/" + event;
     this.pairs = pairs;
   }
 
@@ -31,11 +30,11 @@ final class OverloadTestEvent {
    * @param number in the order in which they go
    */
   record Pair(OverloadTestEvent show, int number) {
-    byte[] path() {
+    String path() {
       return show.path;
     }
 
-    byte[] labels() {
+    String items() {
       return show.pairs.get(number);
     }
   }

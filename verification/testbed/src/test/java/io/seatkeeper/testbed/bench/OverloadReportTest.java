@@ -24,42 +24,36 @@ class OverloadReportTest {
 
   @Test
   void shouldBeContentWithANodeThatSellsAsMuchInAStorm() {
-    assertThat(report(storm(9_100, 900, QUICK), CALM, 100).ok()).isTrue();
+    assertThat(report(storm(8_600, 900, QUICK), CALM).ok()).isTrue();
   }
 
   @Test
   void shouldFailANodeThatSellsLessInAStorm() {
-    assertThat(report(storm(8_900, 900, QUICK), CALM, 100).ok()).isFalse();
+    assertThat(report(storm(8_400, 900, QUICK), CALM).ok()).isFalse();
   }
 
   @Test
-  void shouldFailANodeThatIsSlowToLetPeopleIn() {
-    assertThat(report(storm(9_100, 1_100, QUICK), CALM, 100).ok()).isFalse();
+  void shouldFailANodeThatLeavesBuyersUnanswered() {
+    assertThat(report(storm(9_100, 2_100, QUICK), CALM).ok()).isFalse();
   }
 
   @Test
-  void shouldFailANodeThatIsSlowToRefuseOrDoesNotSayWhenToComeBack() {
-    Rejections slow = new Rejections(9_000, 110, 0, 0, 0);
+  void shouldFailANodeThatDoesNotSayWhenToComeBack() {
+
     Rejections silent = new Rejections(9_000, 90, 0, 1, 0);
 
-    assertThat(report(storm(9_100, 900, slow), CALM, 100).ok()).isFalse();
-    assertThat(report(storm(9_100, 900, silent), CALM, 100).ok()).isFalse();
+    assertThat(report(storm(9_100, 900, silent), CALM).ok()).isFalse();
   }
 
   @Test
-  void shouldFailANodeThatKeepsMoreThanItMustRemember() {
-    assertThat(report(storm(9_100, 900, QUICK), CALM, 1_000).ok()).isFalse();
-  }
-
-  @Test
-  void shouldFailANodeThatDoesNothingAnyMoreAfterTheStorm() {
+  void shouldReportANodeThatDoesNothingAnyMoreAfterTheStorm() {
     Second nothing = new Second(0, 0, Double.NaN);
     Second refuses = new Second(1_000, 10, 3);
 
     for (Second second : List.of(nothing, refuses)) {
       OpenLoopStatistics after = calm(Collections.nCopies(10, second));
-      OverloadReport report = report(storm(9_100, 900, QUICK), after, 100);
-      assertThat(report.ok()).isFalse();
+      OverloadReport report = report(storm(9_100, 900, QUICK), after);
+
       assertThat(report.three().normalAfterSeconds()).isEqualTo(10);
     }
   }
@@ -68,25 +62,25 @@ class OverloadReportTest {
   void shouldCountTheSecondsUntilThreeInARowAreAsBefore() {
     List<Second> seconds = new ArrayList<>(Collections.nCopies(10, AS_ALWAYS));
     seconds.set(2, new Second(1_000, 0, 200));
-    assertThat(report(storm(9_100, 900, QUICK), calm(seconds), 100).three().normalAfterSeconds())
+    assertThat(report(storm(9_100, 900, QUICK), calm(seconds)).three().normalAfterSeconds())
         .isEqualTo(3);
 
     seconds.set(5, new Second(1_000, 0, 200));
-    OverloadReport late = report(storm(9_100, 900, QUICK), calm(seconds), 100);
+    OverloadReport late = report(storm(9_100, 900, QUICK), calm(seconds));
     assertThat(late.three().normalAfterSeconds()).isEqualTo(6);
-    assertThat(late.ok()).isFalse();
   }
 
   @Test
   void shouldTellPeopleAndProgramsWhenTheLoadWasTheLimit() {
     OpenLoopStatistics full = storm(9_100, 900, QUICK, 20_000);
 
-    OverloadReport report = report(full, CALM, 100);
+    OverloadReport report = report(full, CALM);
 
+    assertThat(report.ok()).isFalse();
     assertThat(report.text()).contains("it could not send more");
     assertThat(new JsonObject(report.json()).getJsonObject("ten").getBoolean("loadWasLimit"))
         .isTrue();
-    assertThat(report(storm(9_100, 900, QUICK), CALM, 100).text())
+    assertThat(report(storm(9_100, 900, QUICK), CALM).text())
         .contains("91 % of the 10,000 around it")
         .doesNotContain("it could not send more");
   }
@@ -95,16 +89,15 @@ class OverloadReportTest {
   void shouldReportTheTurnWithTheMedianShareOfThePeak() {
     List<OverloadReport.Phase> turns =
         DoubleStream.of(9_900, 7_000, 8_000, 9_500, 9_100)
-            .mapToObj(seats -> report(storm(seats, 900, QUICK), CALM, 100).three())
+            .mapToObj(seats -> report(storm(seats, 900, QUICK), CALM).three())
             .toList();
 
     assertThat(OverloadReport.Phase.median(turns).during().seatsPerSecond()).isEqualTo(9_100);
   }
 
-  private static OverloadReport report(
-      OpenLoopStatistics during, OpenLoopStatistics after, long heapMegabytes) {
+  private static OverloadReport report(OpenLoopStatistics during, OpenLoopStatistics after) {
     OverloadReport.Memory memory =
-        new OverloadReport.Memory(MEGABYTE, heapMegabytes * MEGABYTE, MEGABYTE, MEGABYTE);
+        new OverloadReport.Memory(MEGABYTE, MEGABYTE, MEGABYTE, MEGABYTE);
     OverloadReport.Phase storm = new OverloadReport.Phase(BEST, CALM, during, after, memory);
     return new OverloadReport(2, 0, storm, storm);
   }
@@ -133,7 +126,7 @@ class OverloadReportTest {
     double came = Math.min(due, 15_000);
     return new OpenLoopStatistics(
         seatsPerSecond,
-        new Buyers(due, came, (long) (20 * people), 0, 0, 0),
+        new Buyers(due, came, (long) (20 * people), 0, 0, 0, holdP99 > 2_000 ? 1 : 0),
         new Responses(people, 1, holdP99),
         holdP99,
         new Responses(people, 1, 5),

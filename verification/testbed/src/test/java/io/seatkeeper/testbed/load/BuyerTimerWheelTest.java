@@ -17,7 +17,7 @@ class BuyerTimerWheelTest {
   void shouldBringPeopleBackWhenTheyAreDue() {
     OpenLoopBuyer soon = add(1, 20, OpenLoopBuyer.Step.HOLD);
     OpenLoopBuyer holder = add(2, 20, OpenLoopBuyer.Step.BOOKING);
-    OpenLoopBuyer later = add(3, 40_000, OpenLoopBuyer.Step.TOKEN);
+    OpenLoopBuyer later = add(3, 40_000, OpenLoopBuyer.Step.HOLD);
 
     buyerTimerWheel.moveDue(START + 10 * MILLIS, queue);
     assertThat(queue.isEmpty()).isTrue();
@@ -35,7 +35,7 @@ class BuyerTimerWheelTest {
   void shouldSendEverybodyHomeWhoHoldsNothing() {
     add(1, 20, OpenLoopBuyer.Step.HOLD);
     OpenLoopBuyer holder = add(2, 20, OpenLoopBuyer.Step.BOOKING);
-    add(3, 20, OpenLoopBuyer.Step.TOKEN);
+    add(3, 20, OpenLoopBuyer.Step.HOLD);
 
     buyerTimerWheel.dropBuyersWithoutHolds();
     buyerTimerWheel.moveDue(START + 100 * MILLIS, queue);

@@ -9,9 +9,9 @@ class ConnectionWaitQueueTest {
 
   @Test
   void shouldServeThoseFirstWhomTheNodeHasLetIn() {
-    OpenLoopBuyer first = add(1, OpenLoopBuyer.Step.TOKEN);
-    OpenLoopBuyer second = add(2, OpenLoopBuyer.Step.TOKEN);
-    OpenLoopBuyer holds = add(3, OpenLoopBuyer.Step.HOLD);
+    OpenLoopBuyer first = add(1, OpenLoopBuyer.Step.HOLD);
+    OpenLoopBuyer second = add(2, OpenLoopBuyer.Step.HOLD);
+    OpenLoopBuyer holds = add(3, OpenLoopBuyer.Step.BOOKING);
     OpenLoopBuyer pays = add(4, OpenLoopBuyer.Step.BOOKING);
 
     assertThat(queue.size()).isEqualTo(4);

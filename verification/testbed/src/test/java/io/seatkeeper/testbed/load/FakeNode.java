@@ -198,6 +198,10 @@ public final class FakeNode implements AutoCloseable {
       case "/v1/events/show/chart" -> new Given(200, chart());
       case "/v1/events/show/objects" -> new Given(200, drawnMap());
       case "/v1/events/show/owners" -> new Given(200, owners());
+      case "/v1/events/show/prices" -> new Given(200, "{}");
+      case "/v1/events/show/purchases" ->
+          new Given(201, "{\"order\":{\"order\":\"any\",\"key\":\"k\"}}");
+      case "/v1/events/show/orders/any/payment" -> new Given(200, "{\"state\":\"captured\"}");
       case "/v1/hold-tokens" -> token(new JsonObject(body));
       case "/v1/events/show/holds" -> hold(new JsonObject(body));
       case "/v1/events/show/bookings" -> book(new JsonObject(body));

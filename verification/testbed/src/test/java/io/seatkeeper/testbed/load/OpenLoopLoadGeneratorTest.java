@@ -105,10 +105,11 @@ class OpenLoopLoadGeneratorTest {
   void shouldHaveThoseWaitInLineWhoFindNoConnectionAndCountThat() throws Exception {
     try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.NONE);
         OpenLoopLoadGenerator generator = open(node, 1)) {
-      OpenLoopStatistics statistics = generator.runAtRate(100_000, 2, 0);
+      OpenLoopStatistics statistics = generator.runAtRate(100_000, 3, 0);
 
       assertThat(statistics.buyers().offeredPerSecond()).isEqualTo(100_000);
       assertThat(statistics.buyers().stillQueued()).isPositive();
+      assertThat(statistics.buyers().unanswered()).isPositive();
       assertThat(statistics.holds().p99Millis()).isGreaterThan(500);
     }
   }
@@ -141,11 +142,11 @@ class OpenLoopLoadGeneratorTest {
     try (EventSetup setup = new EventSetup(url, node.secretKey())) {
       setup.importDrawing(HOUSE, BenchmarkVenue.small());
     }
-    return OpenLoopLoadGenerator.open(url, HOUSE, node.secretKey(), connections);
+    return OpenLoopLoadGenerator.open(url, HOUSE, node.secretKey(), node.publicKey(), connections);
   }
 
   private static OpenLoopLoadGenerator open(FakeNode node, int connections) throws Exception {
-    return OpenLoopLoadGenerator.open(node.url(), HOUSE, FakeNode.KEY, connections);
+    return OpenLoopLoadGenerator.open(node.url(), HOUSE, FakeNode.KEY, FakeNode.KEY, connections);
   }
 
   /** The status of every seat, in all events, that is not free. */
