@@ -73,4 +73,22 @@ class PurchaseBenchTest {
           .doesNotContain("tickets");
     }
   }
+
+  @Test
+  void shouldCompareAScheduledSalesFirstPurchasesWithLaterOnes() throws Exception {
+    try (Program bench =
+        Program.start(
+            folder,
+            "bench",
+            "opening",
+            "--no-warm-up",
+            "--purchases=50",
+            "--turns=1",
+            "--warm=0")) {
+      bench.awaitEnd(0, Duration.ofMinutes(3));
+
+      assertThat(bench.output())
+          .containsPattern("First 50 purchases against the warm rate.*:" + NUMBER);
+    }
+  }
 }

@@ -5,6 +5,7 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.purchase.OpeningBenchCommand;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
 import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
 import io.seatkeeper.testbed.purchase.TourBenchCommand;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Spec;
       OverloadBenchCommand.class,
       ComparisonBenchCommand.class,
       PurchaseBenchCommand.class,
+      OpeningBenchCommand.class,
       ScaleBenchCommand.class,
       TourBenchCommand.class,
       WatchersBenchCommand.class,

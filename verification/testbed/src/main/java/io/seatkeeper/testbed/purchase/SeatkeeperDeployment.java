@@ -101,7 +101,7 @@ final class SeatkeeperDeployment implements Deployment {
         .formatted(gatewayPort, mailPort);
   }
 
-  private EventSetup openSetup() throws IOException {
+  EventSetup openSetup() throws IOException {
     return new EventSetup(cluster.urls(), cluster.secretKey());
   }
 
@@ -216,12 +216,26 @@ final class SeatkeeperDeployment implements Deployment {
         .toList();
   }
 
+  /** Like {@link #prepare}, but a new event is a draft, whose sale can be scheduled. */
+  List<Purchase> prepareDraft(int purchases, PurchaseWorkload workload)
+      throws IOException, OnSaleException, InterruptedException {
+    return supply.take(
+        purchases,
+        workload,
+        event -> createEvent(HttpPurchaseProtocol.eventKey(event * Purchase.PER_EVENT), true));
+  }
+
   private void putOnSale(String event) throws IOException, OnSaleException, InterruptedException {
+    createEvent(event, false);
+  }
+
+  private void createEvent(String event, boolean draft)
+      throws IOException, OnSaleException, InterruptedException {
     Instant starts = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofDays(90));
     JsonObject place =
         new JsonObject().put("name", "Harbour Arena").put("street", "Quay 1").put("town", "Kiel");
     try (EventSetup setup = openSetup()) {
-      setup.createEvent(event, CHART, "The Summer Tour");
+      setup.createEvent(event, CHART, "The Summer Tour", draft);
       setup.setPrices(event);
       setup.replace(
           "/v1/events/" + event + "/show",
