@@ -114,6 +114,7 @@ class ModuleArrowsTest {
           "admin.health",
           "admin.imports",
           "admin.events",
+          "admin.overview",
           "admin.archive",
           "admin.analytics",
           "admin.seatsio",

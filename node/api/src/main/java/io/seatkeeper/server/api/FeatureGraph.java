@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.admin.imports.ListImportsFeature;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
 import io.seatkeeper.server.api.admin.moves.CellMover;
 import io.seatkeeper.server.api.admin.moves.MovesFeature;
+import io.seatkeeper.server.api.admin.overview.OverviewFeature;
 import io.seatkeeper.server.api.admin.restore.RestoreFeature;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioFeature;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
@@ -247,6 +248,9 @@ final class FeatureGraph {
                 StoredData.KINDS,
                 cells.homeAssigner(),
                 charts.chartUpdater()));
+    register(
+        new OverviewFeature(
+            features.stream().flatMap(feature -> feature.routes().stream()).toList()));
     register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
     register(
         new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));

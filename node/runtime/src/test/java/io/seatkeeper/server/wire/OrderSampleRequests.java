@@ -152,6 +152,7 @@ final class OrderSampleRequests {
   }
 
   private static void receipts(Taker taker, Opened order) {
+    taker.take("GET", "/v1/events/shop/overview", null);
     taker.take("GET", "/v1/events/shop/taxes", null);
     taker.take("PUT", "/v1/events/shop/taxes", TAXES);
     String receipt = order.path + "/receipt";

@@ -1,0 +1,73 @@
+package io.seatkeeper.server.api.admin.overview;
+
+import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Endpoint;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.route.RouteAccess;
+import io.seatkeeper.server.route.RouteScope;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Serves the {@link EventOverview}. It calls the handlers of the individual routes, so that a field
+ * never differs from its route's response.
+ */
+public final class OverviewFeature extends ApiFeature {
+  private static final String EVENT_PATH = "/v1/events/{event}";
+
+  /** The path below the event's, by field. */
+  private static final Map<String, String> PATHS =
+      Map.of(
+          "event",
+          "",
+          "prices",
+          "/prices",
+          "sale",
+          "/sale",
+          "kept",
+          "/kept",
+          "show",
+          "/show",
+          "paymentWays",
+          "/payment-ways",
+          "checkout",
+          "/checkout",
+          "taxes",
+          "/taxes");
+
+  private final Map<String, Endpoint.Blocking> handlers = new TreeMap<>();
+
+  /** Takes the routes of the earlier features. */
+  public OverviewFeature(List<Route> routes) {
+    PATHS.forEach(
+        (field, path) -> handlers.put(field, publicHandler(routes, "GET " + EVENT_PATH + path)));
+    addRoutes(
+        Route.read(EVENT_PATH + "/overview", RouteScope.EVENT, RouteAccess.OPEN)
+            .returning(200, EventOverview.class)
+            .handle(this::read));
+  }
+
+  private static Endpoint.Blocking publicHandler(List<Route> routes, String name) {
+    for (Route route : routes) {
+      if (route.name().equals(name)
+          && !route.access().needsKey()
+          && route.endpoint() instanceof Endpoint.Offloaded offloaded) {
+        return offloaded.body();
+      }
+    }
+    throw new IllegalStateException(name + " is not a public route with a blocking handler");
+  }
+
+  private ApiResponse read(Exchange exchange) throws Exception {
+    Buffer json = Buffer.buffer();
+    for (Map.Entry<String, Endpoint.Blocking> field : handlers.entrySet()) {
+      json.appendString((json.length() == 0 ? "{" : ",") + '"' + field.getKey() + "\":");
+      json.appendBuffer(field.getValue().respond(exchange).body());
+    }
+    return new ApiResponse(200, ApiResponse.JSON, json.appendString("}"), List.of());
+  }
+}
