@@ -22,7 +22,7 @@ export class Refusal extends Error {
 }
 
 /**
- * A client: `await client.POST('/v1/hold-tokens', { body: {} })` has the answer in `data`, or throws a {@link Refusal}. It gives each change an
- * idempotency key, unless you give one in `headers`, and asks again with that key, at the next node, where asking again can help.
+ * A client: `await client.POST('/v1/events/{event}/purchases', { params, body })` has the answer in `data`, or throws a {@link Refusal}. It gives
+ * each change an idempotency key, unless you give one in `headers`, and asks again with that key, at the next node, where asking again can help.
  */
 export function connect(connection: Connection): Client<paths>;

@@ -37,9 +37,8 @@ class ClientLibrariesTest {
       import { connect } from './index.js';
       const node = connect({ key: process.env.SECRET, nodes: process.argv.slice(2) });
       const params = { path: { event: 'gala' } };
-      const { data: { holdToken } } = await node.POST('/v1/hold-tokens', { body: {} });
-      await node.POST('/v1/events/{event}/holds', { params, body: { holdToken, bestAvailable: { count: 1 } } });
-      const { data: { order } } = await node.POST('/v1/events/{event}/orders', { params, body: { holdToken, reference: 'cart-17' } });
+      const body = { bestAvailable: { count: 1 }, reference: 'cart-17' };
+      const { data: { order: { order } } } = await node.POST('/v1/events/{event}/purchases', { params, body });
       await node.POST('/v1/events/{event}/orders/{order}/payments', { params: { path: { event: 'gala', order } }, body: { payment: 'cash-1' } });
       """;
 
@@ -110,7 +109,7 @@ class ClientLibrariesTest {
     assertThat(orders.getJsonObject(0).getString("state")).isEqualTo("captured");
     assertThat(orders.getJsonObject(0).getString("reference")).isEqualTo("cart-17");
     assertThat(orders.getJsonObject(0).getJsonArray("lines")).hasSize(1);
-    assertThat(asked).hasSize(4);
+    assertThat(asked).hasSize(2);
   }
 
   /** The node does all that is asked; its first answer for each path becomes a 504. */
