@@ -16,6 +16,7 @@ globalThis[Symbol.for('seatkeeper.texts')] = { language: 'en', parts };
 
 const { Chart } = await import('/page/map-chart.js');
 const { Shop } = await import('/page/shop.js');
+export const { buyChosen } = await import('/page/direct-checkout.js');
 export const { STATES } = await import('/page/purchase-states.js');
 
 const ORIGIN = 'https://node.example';

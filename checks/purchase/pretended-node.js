@@ -49,6 +49,9 @@ export class PretendedNode {
     this.owners = new Map();
     this.orders = new Map();
     this.answered = new Map();
+    /** Whether a rolling upgrade is unfinished. */
+    this.upgrading = false;
+    this.storesBuyers = true;
   }
 
   get paid() {
@@ -82,6 +85,9 @@ export class PretendedNode {
     }
     if (method === 'GET') {
       return agree(READ[below]);
+    }
+    if (below === '/purchases') {
+      return this.upgrading ? refuse('BEHAVIOUR_TOO_OLD') : this.startPurchase(body);
     }
     if (this.remaining(body.holdToken) === 0) {
       return refuse('TOKEN_EXPIRED');
@@ -160,7 +166,16 @@ export class PretendedNode {
     return this.ofOrder(order, '');
   }
 
+  startPurchase({ holdMillis, items }) {
+    const { holdToken } = this.route('POST', '/v1/hold-tokens', { holdMillis }).body;
+    const held = this.hold({ holdToken, objects: items.map(({ label }) => label) });
+    return held.status === 200 ? agree({ holdToken, order: this.openOrder({ holdToken, items }).body }) : held;
+  }
+
   ofOrder(order, step, body) {
+    if (!this.storesBuyers && (step === 'buyer' || body?.buyer)) {
+      return { status: 503, body: { code: 'UNAVAILABLE' } };
+    }
     if (step && order.state !== 'open') {
       return refuse('ORDER_ENDED');
     }

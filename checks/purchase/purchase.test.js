@@ -1,7 +1,7 @@
 // A purchase state by state, and what a reload, the way back, a second tab and a dead network make of each.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { Browser } from './browser.js';
+import { Browser, buyChosen } from './browser.js';
 import { BANK_MILLIS, CARDS, HOLD_MILLIS, PAY_MILLIS, PretendedNode } from './pretended-node.js';
 
 const SEATS = ['S-A-1', 'S-A-2'];
@@ -64,6 +64,17 @@ describe('a purchase', () => {
     assert.deepEqual([tab.state, tab.held, tab.shop.declined], ['holding', SEATS, true]);
   });
 
+  it('should be paid, with a warning, when the buyer cannot be stored', async (test) => {
+    const { node, browser, tab } = await buyerIn('paying');
+    const warning = test.mock.method(tab.shop.till, 'buyerNotStored');
+    node.storesBuyers = false;
+
+    await tab.do((shop) => shop.pay(CARDS.accepted, { name: 'Ada' }));
+    await browser.wait(PAY_MILLIS);
+
+    assert.deepEqual([tab.state, warning.mock.callCount()], ['paid', 1]);
+  });
+
   it('should say when a hold is over', async () => {
     const { browser, tab } = await buyerIn('holding');
 
@@ -85,6 +96,18 @@ describe('a purchase', () => {
     const { node, browser, tab } = await buyerIn('paying');
 
     node.cancel(node.orders.get('order-0'));
+    await browser.wait(AWHILE_MILLIS);
+
+    assert.equal(tab.state, 'tooLate');
+  });
+
+  it('should poll only once a minute while the live map shows the seats as held', async () => {
+    const { node, browser, tab } = await buyerIn('paying');
+    tab.shop.till.isStillHeld = () => true;
+
+    node.cancel(node.orders.get('order-0'));
+    await browser.wait(3 * AWHILE_MILLIS);
+    assert.equal(tab.state, 'paying');
     await browser.wait(AWHILE_MILLIS);
 
     assert.equal(tab.state, 'tooLate');
@@ -119,6 +142,62 @@ describe('a purchase', () => {
     await tab.do((shop) => shop.pay(CARDS.accepted));
 
     assert.deepEqual([tab.state, [...tab.shop.booked.keys()]], ['paid', [0, 1, 2]]);
+  });
+});
+
+describe('a direct checkout', () => {
+  it('should hold and order with one request', async () => {
+    const { node, tab } = await buyerIn('choosing');
+
+    await tab.do(buyChosen);
+
+    assert.deepEqual([tab.state, tab.held, node.answered.size], ['paying', SEATS, 1]);
+  });
+
+  it('should take separate steps during an upgrade', async () => {
+    const { node, tab } = await buyerIn('choosing');
+    node.upgrading = true;
+
+    await tab.do(buyChosen);
+
+    assert.deepEqual([tab.state, tab.held, tab.said], ['paying', SEATS, []]);
+  });
+
+  it('should keep the seats of a declined card', async () => {
+    const { tab } = await buyerIn('choosing');
+    await tab.do(buyChosen);
+
+    await tab.do((shop) => shop.pay(CARDS.declined));
+
+    assert.deepEqual([tab.state, tab.held], ['holding', SEATS]);
+  });
+
+  it('should let the buyer choose again after a rejection', async () => {
+    const { node, tab } = await buyerIn('choosing');
+    node.owners.set(SEATS[0], 'somebody');
+
+    await tab.do(buyChosen);
+
+    assert.deepEqual([tab.state, tab.held, tab.shop.shut], ['choosing', [], '']);
+  });
+
+  it('should open one order however often its answer is lost', async () => {
+    const buyer = await buyerIn('choosing');
+
+    await withNetwork('deaf', buyer, buyChosen);
+    await buyer.browser.wait(AWHILE_MILLIS);
+
+    assert.deepEqual([buyer.tab.state, buyer.node.orders.size], ['paying', 1]);
+  });
+
+  it('should survive a reload while the tabs share an earlier order', async () => {
+    const { node, tab } = await buyerIn('paid');
+    await tab.do((shop) => shop.toggle(2));
+
+    tab.do(buyChosen);
+    await tab.load();
+
+    assert.deepEqual([tab.state, tab.held, node.orders.size], ['paying', ['S-A-3'], 2]);
   });
 });
 

@@ -1,7 +1,7 @@
 // Buyers who do anything in two tabs, on a network that comes and goes. SEATKEEPER_SEED runs a failure again.
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { Browser, STATES } from './browser.js';
+import { Browser, STATES, buyChosen } from './browser.js';
 import { CARDS, CHART, PretendedNode } from './pretended-node.js';
 
 const BUYERS = Number(process.env.SEATKEEPER_BUYERS ?? 100);
@@ -24,6 +24,7 @@ function buttons(shop, any) {
   return [
     !shut && (() => shop.toggle(any([...CHART.labels.keys()].filter((seat) => !held.has(seat))) ?? 0)),
     !shut && selected.size > 0 && (() => shop.hold()),
+    !shut && state === 'choosing' && (() => buyChosen(shop)),
     !shut && state === 'looking' && (() => shop.holdBest(1, '')),
     state === 'holding' && (() => shop.checkOut()),
     state === 'holding' && (() => shop.release()),

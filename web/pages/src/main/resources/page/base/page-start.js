@@ -18,9 +18,9 @@ const named = (attribute) => encodeURIComponent(page?.getAttribute(attribute) ??
 
 /** What each page reads first, below its event's path; early-answers.js hands it out. @type {Record<string, string[]>} */
 const FIRST = {
-  'seat-page': ['/chart', '', '/prices', '/sale', '/kept', '/show'],
+  'seat-page': ['/chart', '/overview'],
   'waiting-line': ['/line'],
-  'order-page': [`/orders/${named('order')}${location.search}`, `/orders/${named('order')}/tickets?after=0&${location.search.slice(1)}`, '/sale'],
+  'order-page': [`/orders/${named('order')}${location.search}`, `/orders/${named('order')}/tickets?after=0&${location.search.slice(1)}`, '/overview'],
 };
 
 /** @param {string} address */

@@ -165,12 +165,12 @@ export class Basket {
     kept.forEach(([label, types]) => this.types.set(this.chart.indexOf(label), types));
   }
 
-  /** What an order of all that is held would have, as the API asks for it. */
-  items() {
-    return [...this.held.keys()].flatMap((object) => {
+  /** What an order of some places would have, as the API asks for it. */
+  items(places = this.held) {
+    return [...places].flatMap(([object, count]) => {
       /** @type {Map<string, number>} */
       const counts = new Map();
-      this.typesOf(object).forEach((type) => counts.set(type, (counts.get(type) ?? 0) + 1));
+      this.typesOf(object, count).forEach((type) => counts.set(type, (counts.get(type) ?? 0) + 1));
       return [...counts].map(([ticketType, quantity]) => ({ label: this.chart.labels[object], quantity, ...(ticketType ? { ticketType } : {}) }));
     });
   }

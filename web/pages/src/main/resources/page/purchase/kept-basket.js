@@ -14,7 +14,7 @@ const PREFIX = 'seatkeeper:basket:';
  * @typedef {{order: string, key: string, until?: number}} Name
  */
 /**
- * @typedef {{types?: any[], opening?: {key: string, body: {holdToken: string}} | null, order?: Name | null, asked?: boolean, token?: string, paid?: Name[]}} Till
+ * @typedef {{types?: any[], opening?: import('./till.js').Opening | null, order?: Name | null, asked?: boolean, token?: string, paid?: Name[]}} Till
  * @typedef {{token?: string, held?: any[], code?: string, price?: string, till?: Till}} Kept
  * @typedef {import('./shop.js').Shop} Shop
  */
@@ -173,7 +173,8 @@ function living(kept, until) {
  */
 function isOther({ token, till = {} }, shared) {
   const unanswered = till.asked === true && !shared.till?.paid?.some(({ order }) => order === till.order?.order);
-  return Boolean(till.order || till.opening) && (Boolean(shared.token) || unanswered) && token !== shared.token;
+  // A request that also holds the places has no token to compare yet.
+  return till.opening?.holds || (Boolean(till.order || till.opening) && (Boolean(shared.token) || unanswered) && token !== shared.token);
 }
 
 /**

@@ -2,6 +2,7 @@
 
 const LEAST_MILLIS = 2000;
 const SPREAD_MILLIS = 6000;
+const FRESH_MILLIS = 5000;
 
 /**
  * Learns which objects are kept for others than a shop's visitor. The shop then says `kept`, with
@@ -12,14 +13,20 @@ export class KeptSeats {
   constructor(shop) {
     this.shop = shop;
     this.asked = 0;
+    this.askedAt = 0;
     /** @type {number | undefined} */
     this.timer = undefined;
+  }
+
+  get isFresh() {
+    return performance.now() - this.askedAt < FRESH_MILLIS;
   }
 
   /** Asks at once. */
   async ask() {
     clearTimeout(this.timer);
     this.timer = undefined;
+    this.askedAt = performance.now();
     const question = ++this.asked;
     const detail = await this.read(this.shop.terms.means());
     if (detail && question === this.asked) {

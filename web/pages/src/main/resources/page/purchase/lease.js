@@ -41,6 +41,20 @@ export class Lease {
     this.extendMillis = Math.max(LEAST_MILLIS, Math.min(this.wholeMillis, share));
   }
 
+  /** The token that the page's own server or a waiting room has issued; empty for none. */
+  get issuedToken() {
+    return this.given || entryToken(this.desk.event);
+  }
+
+  /** Takes over the places that were held together with their order, which has the time. @param {import('./till.js').Purchase} purchase */
+  adopt({ holdToken, order }) {
+    const { basket } = this;
+    this.token = holdToken;
+    basket.held.clear();
+    basket.put(basket.held, order.lines);
+    basket.take(new Map());
+  }
+
   /**
    * Holds places besides those that are held.
    * @param {object} wanted as the API asks for it
@@ -50,7 +64,7 @@ export class Lease {
     const { desk, basket } = this;
     if (!this.token || this.clock.remainingMillis <= 0) {
       const wish = { holdMillis: this.wholeMillis, ...buyer };
-      this.token = this.given || entryToken(desk.event) || (await desk.ask('POST', '/v1/hold-tokens', wish)).holdToken;
+      this.token = this.issuedToken || (await desk.ask('POST', '/v1/hold-tokens', wish)).holdToken;
       this.extensionsLeft = this.mostExtensions;
       // Whoever loads the page again before the answer finds what was held.
       this.listener.changed();

@@ -9,17 +9,20 @@ import { Refusal } from './shop-desk.js';
  * @typedef {{leastMillis: number, token(): Promise<string>, approve(secret: string): Promise<void>}} Cards the provider's form
  */
 
+/** These may come from the log of personal data alone, which must not stop a sale. */
+const LOG_FAILURES = new Set(['UNAVAILABLE', 'OUTCOME_UNKNOWN']);
+
 /**
  * Pays an order, and asks until it is open no more: the payment may stand in line, and the bank may want to see the buyer.
  * Answers with what the order has become.
  * @param {import('./event-desk.js').EventDesk} desk
  * @param {Order} asked
- * @param {object} means a card or a way, as the API asks for it
- * @param {{cards: Cards | null, waits(order: Order): void}} till hears how the order stands meanwhile
+ * @param {object} means a card or a way, and the buyer, as the API asks for them
+ * @param {{cards: Cards | null, waits(order: Order): void, buyerNotStored(): void}} till hears how the order stands meanwhile
  * @returns {Promise<Order>}
  */
 export async function payUntilAnswered(desk, asked, means, till) {
-  /** @type {{key: string, approval?: string}} */
+  /** @type {{key: string, approval?: string, buyer?: object}} */
   const body = { key: asked.key, ...means };
   const pay = () => desk.ask('POST', `${desk.base}${pathOf(asked)}/payment`, body);
   const lookAfter = (/** @type {string} */ code, /** @type {unknown} */ error) => {
@@ -28,8 +31,24 @@ export async function payUntilAnswered(desk, asked, means, till) {
     }
     throw error;
   };
+  const paySeparately = async (/** @type {Refusal} */ error) => {
+    const olderNode = error.code === 'FIELD_UNKNOWN';
+    if (!body.buyer || !(olderNode || LOG_FAILURES.has(error.code))) {
+      throw error;
+    }
+    const stored = desk.ask('PUT', `${desk.base}${pathOf(asked)}/buyer`, { ...body.buyer, key: asked.key });
+    delete body.buyer;
+    if (olderNode) {
+      await stored;
+    } else {
+      stored.catch(() => till.buyerNotStored());
+    }
+    return pay().catch((again) => Promise.reject(error.unknown && again.passing ? error : again));
+  };
   try {
-    let order = await pay();
+    let order = await pay().catch(paySeparately);
+    // The buyer is stored by now.
+    delete body.buyer;
     while (order.state === 'open') {
       till.waits(order);
       if (order.approval) {

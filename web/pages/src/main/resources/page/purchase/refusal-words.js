@@ -90,6 +90,9 @@ export function wordsOf(error, shop) {
   if (error.ofCodes) {
     return text('codeWait');
   }
+  if (code === 'VALUE_INVALID' && /^(\/buyer)?\/(name|mail)$/.test(error.pointer)) {
+    return text('buyerInvalid');
+  }
   if (MOST.has(code) && Number(error.objects[0]) > 0) {
     return text('mostPlaces', { count: Number(error.objects[0]) });
   }

@@ -11,7 +11,7 @@ const FIRST_PATIENCE = 2;
 const MOST_PATIENCE = 4;
 
 /**
- * @typedef {{code?: string, title?: string, detail?: string, objects?: string[], field?: string}} Problem
+ * @typedef {{code?: string, title?: string, detail?: string, objects?: string[], field?: string, pointer?: string}} Problem
  * @typedef {{reason: 'busy' | 'away', millis: number}} Wait
  * @typedef {{refusal: Refusal, again: boolean, busy?: boolean, askedMillis?: number, answer?: undefined}} Failure
  * @typedef {{buyer?: string, buyerSignature?: string}} Buyer
@@ -27,6 +27,7 @@ export class Refusal extends Error {
     super(problem?.detail ?? problem?.title ?? `The server answered ${status}.`);
     this.status = status;
     this.code = problem?.code ?? '';
+    this.pointer = problem?.pointer ?? '';
     this.objects = problem?.objects ?? [];
     /** Whether what was asked for may have been done all the same: there was no answer, or none of the node's own. */
     this.unknown = status === 0 || status === 502 || status === 504;

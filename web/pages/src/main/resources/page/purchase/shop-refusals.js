@@ -48,6 +48,10 @@ export async function refused(shop, error) {
   } else if (error.code === 'PRESALE_CODE_NEEDED' && shop.terms.presaleCode) {
     shop.terms.useCode('');
     shop.say(text('codeOpensNothing'), 'warn');
+  } else if (error.code === 'CHECKOUT_INCOMPLETE' || error.pointer.includes('/answers')) {
+    // The organiser may have changed the form since it was read.
+    shop.say(wordsOf(error, shop), 'warn');
+    await shop.till.ways.learn(shop.desk);
   } else if (error.code === 'NOT_HELD_BY_TOKEN') {
     await lostHeld(shop, error);
   } else if (error.unknown && shop.lease.token && !shop.till.ordering) {

@@ -14,6 +14,8 @@ export class ShopTerms {
     this.channels = [];
     /** Resolves once the terms are known. @type {Promise<unknown> | undefined} */
     this.learned = undefined;
+    /** Whether the live feed has reported the sale yet. */
+    this.announced = false;
   }
 
   /** Asks for them; answers with the event, or null when there is none. */
@@ -31,7 +33,7 @@ export class ShopTerms {
       shop.takePrices(prices);
     }
     if (sale && shop.sale.known === before.sale) {
-      this.takeSale(sale);
+      this.takeSale(sale, false);
     }
     return known;
   }
@@ -47,8 +49,11 @@ export class ShopTerms {
    * else may have: what is kept for whom.
    * @param {import('./sale-clock.js').SaleClock['known']} document
    */
-  takeSale(document) {
+  takeSale(document, fromFeed = true) {
     const { shop } = this;
+    // The feed also reports the sale when it connects, which is usually just after the kept seats were read.
+    const isNews = fromFeed && (this.announced || !shop.keptSeats.isFresh);
+    this.announced ||= fromFeed;
     const before = shop.sale.known.state;
     const changed = shop.sale.take(document);
     if (changed) {
@@ -58,7 +63,7 @@ export class ShopTerms {
     if (changed && document.state === 'on-sale' && this.presaleCode) {
       shop.keptSeats.ask();
     }
-    if (!changed || this.presaleCode) {
+    if ((isNews && !changed) || this.presaleCode) {
       shop.keptSeats.askLater();
     }
     shop.tell();

@@ -55,6 +55,7 @@ export class Shop extends EventTarget {
     });
     this.till = new Till(this.desk, this.lease.clock, {
       changed: () => this.changed(),
+      held: (purchase) => this.lease.adopt(purchase),
       ended: (order) => this.orderEnded(order),
       attempt: (action) => this.attempt(action),
     });
@@ -304,21 +305,6 @@ export class Shop extends EventTarget {
     return this.step('checkOut', () => this.openOrder(this.priceWatch.total));
   }
 
-  /** Holds what is chosen and checks out, in one step. */
-  buyChosen() {
-    return this.attemptHold(async () => {
-      const shown = this.priceWatch.total;
-      if (this.selected.size > 0) {
-        const before = new Map(this.held);
-        await this.lease.hold({ ...this.terms.coded(), objects: this.basket.named(this.selected) }, this.buyer);
-        this.basket.take(before);
-        this.lapsed = null;
-        this.till.close();
-      }
-      await this.openOrder(shown);
-    });
-  }
-
   /** @param {number} shown the total that the buyer has agreed to */
   async openOrder(shown) {
     const order = await this.till.openOrder(this.wish);
@@ -328,12 +314,12 @@ export class Shop extends EventTarget {
   /**
    * Pays, or takes what costs nothing.
    * @param {string} number of a test card
-   * @param {Promise<unknown>} [saved] the buyer's details, where the payment has to wait for them
+   * @param {object} [buyer] the buyer's details, as the API takes them
    */
-  pay(number = '', saved = undefined) {
+  pay(number = '', buyer = undefined) {
     return this.step('pay', () => {
       this.declined = false;
-      return this.till.pay(this.wish, number, saved);
+      return this.till.pay(this.wish, number, buyer);
     });
   }
 

@@ -14,19 +14,24 @@ const SOON_MILLIS = 30_000;
 const MORE_MILLIS = 5000;
 /** Where nothing was paid yet, one look of so many is enough. */
 const CALM_LOOKS = 3;
+/** The same while the live map shows that the order still has its places, and its end is not near. */
+const WATCHED_LOOKS = 21;
+const NEAR_END_MILLIS = 120_000;
 /** An order is settled long before that. */
 const MOST_LOOKS = 600;
 
 /**
  * @typedef {import('./kept-basket.js').Name} Name
  * @typedef {import('./order-document.js').Order} Order
- * @typedef {{holdToken: string}} Wish an order as the API asks for it
+ * @typedef {{holdToken?: string}} Wish an order as the API asks for it
+ * @typedef {{key: string, body: Wish, holds?: boolean}} Opening a request for an order; one that `holds` also takes the places
+ * @typedef {{holdToken: string, order: Order}} Purchase the response to the latter
  */
 
 /**
  * Who hears of a till: something has `changed`, or the order has `ended`, paid or not. What the till finds out by itself it
- * takes in an `attempt`, when nothing else is under way.
- * @typedef {{changed(): void, ended(order: Order): Promise<void>, attempt(action: () => Promise<void>): Promise<void>}} Listener
+ * takes in an `attempt`, when nothing else is under way. Places may be `held` together with their order.
+ * @typedef {{changed(): void, held(purchase: Purchase): void, ended(order: Order): Promise<void>, attempt(action: () => Promise<void>): Promise<void>}} Listener
  */
 
 /**
@@ -51,7 +56,7 @@ export class Till {
     this.paid = [];
     /** Whether the buyer has seen these, and wants more. */
     this.more = false;
-    /** How an order was asked for of which no answer has come. @type {{key: string, body: Wish} | null} */
+    /** How an order was asked for of which no answer has come. @type {Opening | null} */
     this.opening = null;
     /** What takes cards here; null for test cards. @type {import('./payment.js').Cards | null} */
     this.cards = null;
@@ -62,6 +67,10 @@ export class Till {
     /** Whether the open order was paid for, and nobody has said what came of it. */
     this.asked = false;
     this.following = false;
+    /** Whether a live map shows the order's places as held. @type {() => boolean} */
+    this.isStillHeld = () => false;
+    /** Reports that a payment went ahead without its buyer's details. */
+    this.buyerNotStored = () => {};
     /** Orders from before a reload that have not been looked up yet. @type {{order: Name | null, paid: Name[]}} */
     this.unseen = { order: null, paid: [] };
   }
@@ -108,8 +117,13 @@ export class Till {
   }
 
   /** Asks for the order as it was asked for first: the answer is the same however often. @returns {Promise<Order>} */
-  finishOpening() {
+  async finishOpening() {
     const { desk, opening } = this;
+    if (opening?.holds) {
+      const purchase = await desk.ask('POST', `${desk.base}/purchases`, opening.body, opening.key);
+      this.listener.held(purchase);
+      return purchase.order;
+    }
     return desk.ask('POST', `${desk.base}/orders`, opening?.body, opening?.key);
   }
 
@@ -133,16 +147,15 @@ export class Till {
    * Pays in the way that is chosen, or takes what costs nothing.
    * @param {Wish} wish what to open first where no order is open
    * @param {string} number of a test card
-   * @param {Promise<unknown>} [saved] the buyer's details, where the payment has to wait for them
+   * @param {object} [buyer] the buyer's details, as the API takes them
    */
-  async pay(wish, number, saved = undefined) {
+  async pay(wish, number, buyer = undefined) {
     const { cards, ways } = this;
     this.paying = true;
     try {
       const order = this.order?.state === 'open' ? this.order : await this.openOrder(wish);
       if (order.total > 0 && !ways.card) {
-        await saved;
-        await this.settle(order, { way: ways.chosen.way });
+        await this.settle(order, { way: ways.chosen.way, buyer });
       } else if (this.endsSoon) {
         throw new Refusal(409, { code: 'ORDER_ENDS_SOON' });
       } else if (cards && order.total > 0) {
@@ -157,11 +170,9 @@ export class Till {
         this.order = known;
         requireTime(known);
         this.token = await token;
-        await saved;
-        await this.settle(known, { card: { number: this.token } });
+        await this.settle(known, { card: { number: this.token }, buyer });
       } else {
-        await saved;
-        await this.settle(order, number ? { card: { number } } : {});
+        await this.settle(order, number ? { card: { number }, buyer } : { buyer });
       }
     } finally {
       this.paying = false;
@@ -220,7 +231,8 @@ export class Till {
     const { signal } = this.desk;
     for (let look = 1; look < MOST_LOOKS && this.order?.state === 'open' && !signal.aborted; look++) {
       const { order, clock: { remainingMillis } } = this;
-      const calm = !this.asked && remainingMillis > 0 && look % CALM_LOOKS > 0;
+      const watched = remainingMillis > NEAR_END_MILLIS && !order.paymentLine && this.isStillHeld();
+      const calm = !this.asked && remainingMillis > 0 && look % (watched ? WATCHED_LOOKS : CALM_LOOKS) > 0;
       const known = calm || (this.paying && remainingMillis >= SOON_MILLIS) ? null : await this.desk.read(pathWithKey(order), 1);
       if (known && this.order === order) {
         await this.found(known);
@@ -327,7 +339,7 @@ export class Till {
       unseen.order = null;
       await this.resume(known);
     } else if (this.opening) {
-      const known = this.opening.body.holdToken === holdToken ? await desk.insist(() => this.finishOpening()) : null;
+      const known = this.opening.holds || this.opening.body.holdToken === holdToken ? await desk.insist(() => this.finishOpening()) : null;
       this.opening = null;
       await this.resume(known);
     }

@@ -1,7 +1,7 @@
 import { LitElement, html, nothing } from 'lit';
 import { DifferenceTill } from './difference-till.js';
 import { CalledOff } from './called-off.js';
-import { fetchEarly } from './early-answers.js';
+import { fetchEarly, prefetch } from './early-answers.js';
 import './language-choice.js';
 import './legal-links.js';
 import './reservation-cancel.js';
@@ -14,6 +14,7 @@ import { renderPlaces } from './page-ticket.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import { money } from './price-list.js';
 import { countdown, inZone } from './sale-clock.js';
+import { fetchForOffline } from './ticket-keeper.js';
 import './ticket-list.js';
 import { summaryOf } from './show-summary.js';
 import { texts, textsOf } from './texts.js';
@@ -73,6 +74,7 @@ export class OrderPage extends LitElement {
     super.connectedCallback();
     // A live sale without a card form has only test cards to offer.
     this.till = this.key && (this.cardScript || this.key.startsWith('pk_test_')) ? new DifferenceTill(this, this.key, this.cardKey, this.cardScript) : null;
+    prefetch(`/v1/events/${encodeURIComponent(this.event)}`, { sale: '/sale', show: '/show', taxes: '/taxes' }, fetchForOffline);
     this.look();
     this.learnTimeZone();
     this.learnAbout();
@@ -88,7 +90,7 @@ export class OrderPage extends LitElement {
   /** Asks how the order stands; again as long as it may change, or there was no answer. */
   async look() {
     const path = `/v1/events/${encodeURIComponent(this.event)}/orders/${encodeURIComponent(this.order)}`;
-    const response = await fetchEarly(path + location.search).catch(() => null);
+    const response = await fetchForOffline(path + location.search).catch(() => null);
     const document = await response?.json().catch(() => null);
     let again = 0;
     if (response?.ok && document) {
@@ -111,7 +113,7 @@ export class OrderPage extends LitElement {
   }
 
   async learnAbout() {
-    const response = await fetch(`/v1/events/${encodeURIComponent(this.event)}/show`).catch(() => null);
+    const response = await fetchEarly(`/v1/events/${encodeURIComponent(this.event)}/show`).catch(() => null);
     this.about = response?.ok ? await response.json().catch(() => null) : null;
   }
 

@@ -1,5 +1,6 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
+import { fetchEarly } from './early-answers.js';
 import { amountOf, decimal } from './formats.js';
 import { feeRateOf, isOnTop, rateOf, taxesIn } from './tax-math.js';
 import { textsOf } from './texts.js';
@@ -21,7 +22,7 @@ const known = new Map();
  */
 function taxesOf(event) {
   if (!known.has(event)) {
-    known.set(event, fetch(`/v1/events/${encodeURIComponent(event)}/taxes`)
+    known.set(event, fetchEarly(`/v1/events/${encodeURIComponent(event)}/taxes`, {}, Infinity)
       .then(async (response) => (response.ok ? (await response.json()).taxes ?? null : null))
       .catch(() => null));
   }

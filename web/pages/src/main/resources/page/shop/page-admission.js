@@ -1,6 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { countOf } from './basket.js';
+import { buyChosen } from './direct-checkout.js';
 import { timeAt } from './formats.js';
 import { namesOf } from './map-words.js';
 import { renderMoreTime } from './page-basket.js';
@@ -213,5 +214,5 @@ export function renderGetTickets({ shop }) {
   const places = shop.held.size > 0 ? shop.held : shop.selected;
   const price = places.size > 0 ? shop.basket.price(places) : '';
   return html`<button class="go" id="get-tickets" ?disabled=${shop.busy || places.size === 0 || (shop.selected.size > 0 && shop.shut !== '')}
-    @click=${() => (shop.selected.size > 0 ? shop.buyChosen() : shop.checkOut())}>${text('getTickets')}${price && ` · ${price}`}</button>`;
+    @click=${() => (shop.selected.size > 0 ? buyChosen(shop) : shop.checkOut())}>${text('getTickets')}${price && ` · ${price}`}</button>`;
 }

@@ -3,7 +3,7 @@ import { html, nothing } from 'lit';
 import { lineParts, placeName } from './map-words.js';
 import './order-taxes.js';
 import { stateWords } from './order-words.js';
-import { keepBuyer, renderBuyer } from './page-buyer.js';
+import { readBuyer, renderBuyer } from './page-buyer.js';
 import { renderClock } from './page-clock.js';
 import { renderDeclined, renderRepriced, renderSaved, renderUnkept } from './page-notes.js';
 import { renderPayLine } from './page-pay-line.js';
@@ -43,9 +43,8 @@ export function renderPayment(shop, order, organiser) {
   const pay = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const { elements } = /** @type {HTMLFormElement} */ (event.target);
-    const saved = keepBuyer(shop, order, elements);
     const card = /** @type {HTMLInputElement | null} */ (elements.namedItem('card'))?.value.replaceAll(' ', '');
-    shop.pay(card, till.ways.needsDetails ? saved : undefined);
+    shop.pay(card, readBuyer(shop, elements));
   };
   const inLine = till.paying && order.paymentLine;
   return html`${inLine ? nothing : renderClock(shop, text('toPay'), text('toPayLate'))}

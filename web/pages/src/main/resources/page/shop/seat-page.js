@@ -1,8 +1,10 @@
 // @ts-check
 import { LitElement, html, nothing } from 'lit';
+import { prefetch } from './early-answers.js';
 import { laterCards } from './later-cards.js';
 import { LaterModule } from './later-module.js';
 import { AREA } from './map-chart.js';
+import { HELD } from './map-ink.js';
 import { namesOf } from './map-words.js';
 import { renderAside } from './page-aside.js';
 import { PageFocus } from './page-focus.js';
@@ -28,6 +30,11 @@ const COUNT_MILLIS = 200;
 const RECOUNT_MILLIS = 5000;
 /** The seats have the network and the processor to themselves for so long. */
 const REST_MILLIS = 1000;
+/** A checkout that begins later reads its settings again. */
+const CHECKOUT_FRESH_MILLIS = 60_000;
+
+const CHECKOUT_PATHS = { paymentWays: '/payment-ways', checkout: '/checkout', taxes: '/taxes' };
+const EVENT_PATHS = { event: '', prices: '/prices', sale: '/sale', kept: '/kept', show: '/show' };
 
 /** The buyer's page of one event: the live map, what is left, and the visitor's own seats. */
 export class SeatPage extends LitElement {
@@ -109,6 +116,7 @@ export class SeatPage extends LitElement {
     this.cards = null;
     /** What the panel showed last. */
     this.shown = '';
+    this.checkoutReadAt = 0;
     this.connectionChanged = () => (this.offline = !navigator.onLine);
     /** The map is not painted again for paper: it keeps its size, and is made smaller. */
     this.printing = () => {
@@ -127,6 +135,7 @@ export class SeatPage extends LitElement {
     this.shop = this.openShop(told);
     this.clock = setInterval(() => this.beat(), 1000);
     this.recount = this.rivals > 0 ? setInterval(() => this.shop.terms.recount(), RECOUNT_MILLIS) : 0;
+    this.readCheckout(EVENT_PATHS);
     this.shop.terms.learned = this.describeEvent();
     addEventListener('online', this.connectionChanged);
     addEventListener('offline', this.connectionChanged);
@@ -143,6 +152,8 @@ export class SeatPage extends LitElement {
     }
     shop.code.linked = new URLSearchParams(location.search).get('code') ?? '';
     shop.till.cards = this.cards;
+    shop.till.isStillHeld = () => this.showsHeld();
+    shop.till.buyerNotStored = () => this.say(text('buyerNotKept'), 'warn');
     const on = (/** @type {string} */ name, /** @type {(detail: any) => void} */ action) =>
       shop.addEventListener(name, (event) => action(/** @type {CustomEvent} */ (event).detail));
     on('change', () => {
@@ -183,7 +194,7 @@ export class SeatPage extends LitElement {
   }
 
   updated() {
-    const { state, desk, till: { order, ways } } = this.shop;
+    const { state, till: { order, ways } } = this.shop;
     this.toggleAttribute('admission', this.admission);
     const paying = STATES[state].shows.includes('payment');
     const shown = paying ? 'paying' : state;
@@ -195,12 +206,29 @@ export class SeatPage extends LitElement {
       }
       if (paying || state === 'holding') {
         this.rest.load();
-        ways.learn(desk).then(() => this.requestUpdate());
+        if (Date.now() - this.checkoutReadAt > CHECKOUT_FRESH_MILLIS) {
+          this.readCheckout();
+        }
       }
     }
     if (paying && order && order.total > 0 && ways.offered && ways.card) {
       this.cards?.show(order).catch((error) => this.say(error.message, 'warn'));
     }
+  }
+
+  /** @param {Record<string, string>} [others] more resources to read in the same request */
+  readCheckout(others) {
+    const { desk, till } = this.shop;
+    this.checkoutReadAt = Date.now();
+    prefetch(desk.base, { ...CHECKOUT_PATHS, ...others });
+    till.ways.learn(desk).then(() => this.requestUpdate());
+  }
+
+  /** Whether the live map shows all of the visitor's places as held. */
+  showsHeld() {
+    const { map: { live, layers }, shop: { held, chart } } = this;
+    return Boolean(live && layers && held.size > 0 && [...held].every(([object, count]) =>
+      (chart.kind[object] === AREA ? layers.crowdOf(object).held >= count : layers.lookOf(object) === HELD)));
   }
 
   takeRest() {

@@ -1,4 +1,5 @@
 // @ts-check
+import { fetchEarly } from './early-answers.js';
 
 /** Where tickets are kept for when there is no network; `ticket-worker.js` looks there. */
 const KEPT = 'seatkeeper-tickets';
@@ -7,6 +8,19 @@ const KEPT = 'seatkeeper-tickets';
 const LOADED = ['/page/', '/webjars/', '/v1/events/'];
 
 let kept = false;
+
+/** A copy of the latest response from each URL; null if the request failed. @type {Map<string, Promise<Response | null>>} */
+const copies = new Map();
+
+/**
+ * Fetches data that the offline copy needs too, so that a node does not sign the tickets a second time.
+ * @param {string} address
+ */
+export function fetchForOffline(address) {
+  const response = fetchEarly(address);
+  copies.set(new URL(address, location.href).href, response.then((it) => (it.ok ? it.clone() : null), () => null));
+  return response;
+}
 
 /**
  * Whether this browser deletes what a page keeps after seven days without a visit, as all of Apple's do; pages on the home
@@ -32,7 +46,7 @@ export async function keepForOffline() {
     const cache = await caches.open(KEPT);
     const loaded = performance.getEntriesByType('resource').map(({ name }) => name)
       .filter((name) => LOADED.some((folder) => name.startsWith(location.origin + folder)));
-    await Promise.all([...new Set(loaded)].map((address) => keep(cache, address)));
+    await Promise.all([...new Set([...loaded, ...copies.keys()])].map((address) => keep(cache, address)));
     // The page comes last: once it is kept, it has all that it needs.
     await keep(cache, location.href.split('#')[0]);
   } catch {
@@ -47,7 +61,8 @@ export async function keepForOffline() {
  * @param {string} address
  */
 async function keep(cache, address) {
-  const response = await fetch(address);
+  // The browser's cache has the files that this page runs on. It never has the document or the order.
+  const response = (await copies.get(address))?.clone() ?? await fetch(address, { cache: 'force-cache' });
   if (response.status >= 500 || response.status === 429) {
     throw new Error(`${address} was not answered`);
   }

@@ -1,10 +1,9 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
-import { fetchEarly } from './early-answers.js';
 import { isPaid } from './order-document.js';
 import { pause, waitMillis } from './patience.js';
 import './ticket-card.js';
-import { forgetsSoon, keepForOffline } from './ticket-keeper.js';
+import { fetchForOffline, forgetsSoon, keepForOffline } from './ticket-keeper.js';
 import { printLinks } from './ticket-print.js';
 import { textsOf } from './texts.js';
 
@@ -68,7 +67,7 @@ export class TicketList extends LitElement {
     let after = '0';
     let first = true;
     for (let tries = 0; this.isConnected && this.about === about; tries++) {
-      const response = await fetchEarly(`${this.path}?${new URLSearchParams({ after, key: this.key })}`).catch(() => null);
+      const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ after, key: this.key })}`).catch(() => null);
       const found = response?.ok ? await response.json().catch(() => null) : null;
       // The first answer was asked for together with the order, which may have been paid or cancelled in between.
       const outdated = first && found && about && (found.state === 'valid') !== isPaid({ state: about });

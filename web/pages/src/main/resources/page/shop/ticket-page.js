@@ -4,7 +4,7 @@ import './language-choice.js';
 import './legal-links.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './ticket-card.js';
-import { forgetsSoon, keepForOffline } from './ticket-keeper.js';
+import { fetchForOffline, forgetsSoon, keepForOffline } from './ticket-keeper.js';
 import { texts, textsOf } from './texts.js';
 import './transfer-invitation.js';
 
@@ -72,7 +72,7 @@ export class TicketPage extends LitElement {
   async look() {
     clearTimeout(this.next);
     const key = new URLSearchParams(location.search).get('key') ?? '';
-    const response = await fetch(`${this.path}?${new URLSearchParams({ ticket: this.ticket, key })}`).catch(() => null);
+    const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ ticket: this.ticket, key })}`).catch(() => null);
     const found = await response?.json().catch(() => null);
     let again = ASK_AGAIN_MILLIS;
     if (response?.ok && found) {

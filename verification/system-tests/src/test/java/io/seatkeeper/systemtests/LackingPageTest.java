@@ -55,7 +55,9 @@ class LackingPageTest {
       modules.getFirst().resume();
       buyer.find("#best").waitFor();
 
-      assertThat(asked).filteredOn(path -> path.matches(".*/(chart|prices|show)")).hasSize(3);
+      assertThat(asked)
+          .filteredOn(path -> path.matches(".*/(chart|overview|prices|show)"))
+          .hasSize(2);
       buyer.assertContent();
     }
   }

@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -24,7 +25,8 @@ final class PhoneNetwork implements AutoCloseable {
   private static final Duration ONE_WAY = Duration.ofMillis(75);
   private static final int DOWN_BYTES_A_SECOND = 200_000;
   private static final int UP_BYTES_A_SECOND = 94_000;
-  private static final Pattern REQUEST = Pattern.compile("(?m)^[A-Z]+ /\\S* HTTP/1\\.1\r\n");
+  private static final Pattern REQUEST =
+      Pattern.compile("(?m)^([A-Z]+ /[^\\s?]*)\\S* HTTP/1\\.1\r\n");
 
   /** Notes in which frame a button can be seen first, in shadow roots too. */
   private static final String FIRST_BUTTON =
@@ -62,13 +64,14 @@ final class PhoneNetwork implements AutoCloseable {
 
   PhoneNetwork(String scheme, int port) throws IOException {
     link = SlowLink.to(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), ONE_WAY);
-    link.up().narrow(UP_BYTES_A_SECOND, sent -> requests.add(new Sent(requestsIn(sent))));
+    link.up().narrow(UP_BYTES_A_SECOND, sent -> requests.add(new Sent(requestsIn(sent).size())));
     link.down().narrow(DOWN_BYTES_A_SECOND, sent -> bytes.add(new Sent(sent.remaining())));
     origin = scheme + "://localhost:" + link.address().getPort();
   }
 
-  private static long requestsIn(ByteBuffer sent) {
-    return REQUEST.matcher(ISO_8859_1.decode(sent)).results().count();
+  /** The method and path of each request that begins in these bytes. */
+  static List<String> requestsIn(ByteBuffer sent) {
+    return REQUEST.matcher(ISO_8859_1.decode(sent)).results().map(line -> line.group(1)).toList();
   }
 
   /** Opens a page on new connections, and leaves it when it has all that it keeps. */

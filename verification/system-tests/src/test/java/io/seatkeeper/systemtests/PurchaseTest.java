@@ -295,8 +295,10 @@ class PurchaseTest {
   @Test
   void shouldSayThatASeatHasBeenKeptForOthersMeanwhile() {
     Show show = pages.show("'purchaseLimit':20");
+    Route.FulfillOptions overview = new Route.FulfillOptions().setBody(show.get("/overview"));
     show.updateObjects("{'label':'S-A-5','channel':'sponsor'}");
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
+      buyer.page().route("**/overview", route -> route.fulfill(overview));
       Route.FulfillOptions before = new Route.FulfillOptions().setBody("{\"ranges\":[]}");
       buyer.page().route("**/kept", route -> route.fulfill(before));
       buyer.open(show.url());

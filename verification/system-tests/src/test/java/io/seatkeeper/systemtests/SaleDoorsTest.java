@@ -71,13 +71,14 @@ class SaleDoorsTest {
     show.put("/sale/schedule", "{'onSaleAt':'" + pages.now().plusSeconds(3600) + "'}");
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       List<Route> late = new ArrayList<>();
-      buyer.page().route("**/prices", late::add);
+      String older = show.get("/overview");
+      buyer.page().route("**/overview", late::add);
       buyer.open(show.url());
       buyer.find("#doors").waitFor();
       show.put("/sale/state", "{'state':'on-sale'}");
       buyer.awaitGone(".doors");
 
-      late.getFirst().resume();
+      late.getFirst().fulfill(new Route.FulfillOptions().setBody(older));
       buyer
           .page()
           .evaluate(

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TicketPageTest {
   /** Ends as soon as the page can be opened again without the node, or with an error. */
-  private static final String KEPT =
+  static final String KEPT =
       """
       async () => {
         const until = performance.now() + 15000;

@@ -1,0 +1,151 @@
+package io.seatkeeper.systemtests;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Route;
+import io.seatkeeper.systemtests.BrowserFixture.Show;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Started;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The ticket list sells with two requests, and with five while older nodes run. */
+@Tag("slow")
+class DirectCheckoutTest {
+  private static final String MAIL = "ada@example.org";
+  private static final byte[] FLOOR =
+      """
+      {"name":"Club","categories":{"list":[{"key":"stalls","label":"Front"},{"key":"floor","label":"Back"}]},
+       "subChart":{"generalAdmissionAreas":[
+        {"label":"Front","capacity":50,"categoryKey":"stalls","center":{"x":0,"y":0},"width":100,"height":50},
+        {"label":"Back","capacity":50,"categoryKey":"floor","center":{"x":0,"y":80},"width":100,"height":50}]}}
+      """
+          .getBytes(UTF_8);
+
+  @Started private static BrowserFixture pages;
+
+  private final List<String> writes = new ArrayList<>();
+  private Show show;
+  @AutoClose private PageVisitor buyer;
+
+  @BeforeEach
+  void putOnSale() {
+    show = pages.show(FLOOR, "'purchaseLimit':20");
+    show.put("/checkout", "{'ticketList':true}");
+    buyer = show.newVisitor(Look.PHONE);
+    buyer
+        .page()
+        .onRequest(
+            request -> {
+              if (!request.method().equals("GET")) {
+                writes.add(request.url().replaceFirst(".*/", ""));
+              }
+            });
+  }
+
+  @Test
+  void shouldSellWithTwoRequests() {
+    checkOut(show.url());
+    pay(MAIL);
+
+    assertOneSale();
+    assertThat(writes).containsExactly("purchases", "payment");
+    buyer.assertContent();
+  }
+
+  @Test
+  void shouldSellAfterAWaitingRoom() {
+    checkOut(show.withWaitingRoom("").url());
+    pay(MAIL);
+
+    assertOneSale();
+    assertThat(writes).endsWith("entries", "purchases", "payment");
+  }
+
+  @Test
+  void shouldFindTheOrderOfALostResponseAfterAReload() {
+    List<Integer> lost = new ArrayList<>();
+    buyer
+        .page()
+        .route(
+            "**/purchases",
+            route -> {
+              lost.add(route.fetch().status());
+              route.abort();
+            });
+    checkOut(show.url());
+    buyer.page().waitForCondition(() -> lost.contains(201));
+
+    buyer.page().navigate("about:blank");
+    buyer.page().unrouteAll();
+    buyer.page().navigate(show.url());
+    pay(MAIL);
+
+    assertOneSale();
+  }
+
+  @Test
+  void shouldLetTheBuyerCorrectAnAddressBeforePaying() {
+    checkOut(show.url());
+    pay("ada..lovelace@example");
+    buyer.awaitHeard("Please check your name and email address.");
+
+    pay(MAIL);
+
+    assertOneSale();
+  }
+
+  @Test
+  void shouldSellThroughAnOlderNode() {
+    buyer.page().route("**/{overview,purchases}", route -> reject(route, 404, "PATH_UNKNOWN"));
+    buyer
+        .page()
+        .route(
+            "**/payment",
+            route -> {
+              if (new JsonObject(route.request().postData()).containsKey("buyer")) {
+                reject(route, 400, "FIELD_UNKNOWN");
+              } else {
+                route.resume();
+              }
+            });
+
+    checkOut(show.url());
+    pay(MAIL);
+
+    assertOneSale();
+    assertThat(writes).containsSubsequence("hold-tokens", "holds", "orders", "buyer", "payment");
+  }
+
+  private static void reject(Route route, int status, String code) {
+    route.fulfill(
+        new Route.FulfillOptions().setStatus(status).setBody(JsonObject.of("code", code).encode()));
+  }
+
+  private void checkOut(String url) {
+    buyer.page().navigate(url);
+    buyer.click("li[data-type=child] .add");
+    buyer.click("#get-tickets");
+  }
+
+  private void pay(String mail) {
+    buyer.find("#buyer-mail").fill(mail);
+    buyer.click("#pay");
+  }
+
+  private void assertOneSale() {
+    buyer.find("a.order").waitFor();
+    JsonArray orders = new JsonObject(show.get("/orders")).getJsonArray("items");
+    assertThat(orders).hasSize(1);
+    JsonObject order = orders.getJsonObject(0);
+    assertThat(order.getInteger("total")).isEqualTo(4150);
+    assertThat(show.get("/orders/" + order.getString("order") + "/buyer")).contains(MAIL);
+  }
+}
