@@ -5,9 +5,11 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.network.Gzip;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.route.RouteScope;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,6 +70,11 @@ public final class OverviewFeature extends ApiFeature {
       json.appendString((json.length() == 0 ? "{" : ",") + '"' + field.getKey() + "\":");
       json.appendBuffer(field.getValue().respond(exchange).body());
     }
-    return new ApiResponse(200, ApiResponse.JSON, json.appendString("}"), List.of());
+    byte[] body = json.appendString("}").getBytes();
+    String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
+    // A phone waits for this before it shows the first button.
+    return accepted != null && accepted.contains("gzip")
+        ? ApiResponse.json(200, Gzip.compress(body)).withHeader("content-encoding", "gzip")
+        : ApiResponse.json(200, body);
   }
 }
