@@ -94,7 +94,9 @@ class DirectCheckoutTest {
   @Test
   void shouldLetTheBuyerCorrectAnAddressBeforePaying() {
     checkOut(show.url());
-    pay("ada..lovelace@example");
+    // Otherwise the browser rejects the address first.
+    buyer.find("#payment").evaluate("form => { form.noValidate = true; }");
+    pay("ada,lovelace@example.org");
     buyer.awaitHeard("Please check your name and email address.");
 
     pay(MAIL);
