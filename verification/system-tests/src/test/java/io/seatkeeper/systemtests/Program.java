@@ -40,11 +40,10 @@ final class Program implements AutoCloseable {
     Path errors = folder.resolve("errors");
     List<String> whole = new ArrayList<>(command);
     whole.addAll(List.of(arguments));
+    ProcessBuilder builder = new ProcessBuilder(whole);
+    builder.environment().put("SEATKEEPER_WARM_UP", "false");
     Process process =
-        new ProcessBuilder(whole)
-            .redirectOutput(output.toFile())
-            .redirectError(errors.toFile())
-            .start();
+        builder.redirectOutput(output.toFile()).redirectError(errors.toFile()).start();
     return new Program(process, output, errors);
   }
 

@@ -10,6 +10,7 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.server.warmup.WarmUpProgress;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Spec;
       AdminCommand.Transfer.class,
       AdminCommand.Prefer.class,
       AdminCommand.Drain.class,
+      AdminCommand.WarmUp.class,
       UpgradeCommand.class,
       FeatureVersionCommand.class,
       KeysCommand.class,
@@ -444,6 +446,28 @@ public final class AdminCommand implements Runnable {
             System.out.println(name + (end ? " is no longer drained." : " can be stopped."));
             return ExitCode.OK;
           });
+    }
+  }
+
+  @Command(
+      name = "warm-up",
+      mixinStandardHelpOptions = true,
+      description = "Warms up all nodes for a sale, and waits. Exits with 1 unless all are ready.")
+  static final class WarmUp implements Callable<Integer> {
+    @Option(names = "--config", paramLabel = "FILE", description = "A local node's configuration.")
+    private @Nullable Path config;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "Or its data (default: ./data).")
+    private @Nullable Path data;
+
+    @Override
+    public Integer call() throws InterruptedException {
+      NodeConfig node = Configuration.read(config).overriddenBy(data, null, null, null).node();
+      LocalNodeClient client = LocalNodeClient.forDataDirectory(node.dataDirectory());
+      boolean ready =
+          WarmUpProgress.startAndAwait(
+              (method, path) -> client.send(method, path, null), node.time(), System.out::println);
+      return ready ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     }
   }
 }

@@ -50,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param gateway how it runs as a gateway without data; null for a data node
  * @param backup how it copies its logs while it runs; null for not at all
  * @param integrations what it says of the services that the owner may connect
+ * @param warmUp whether it warms up before scheduled sales
  */
 public record Configuration(
     NodeConfig node,
@@ -71,7 +72,11 @@ public record Configuration(
     @Nullable HttpsSettings https,
     @Nullable GatewayConfig gateway,
     @Nullable BackupSettings backup,
-    IntegrationFileSettings integrations) {
+    IntegrationFileSettings integrations,
+    boolean warmUp) {
+  /** Sets the default of {@code warm-up}. Unlike the setting, older builds ignore it. */
+  static final String WARM_UP_VARIABLE = "SEATKEEPER_WARM_UP";
+
   /** Longer than Prometheus' scrape interval of five seconds. */
   private static final long EXIT_DELAY_MILLIS = 6_000;
 
@@ -136,6 +141,7 @@ public record Configuration(
         new IntegrationFileSettings(
             PaymentSection.fakeStripeUrl(root), acme, readWebhookPolicy(root.section("webhooks")));
     BackupSettings backup = BackupSection.read(root);
+    boolean warmUp = root.bool("warm-up", readWarmUpDefault());
     root.rejectUnknownKeys();
     return new Configuration(
         node,
@@ -157,7 +163,8 @@ public record Configuration(
         https,
         gateway,
         backup,
-        outside);
+        outside,
+        warmUp);
   }
 
   /** Applies the command-line options that are not null. */
@@ -191,7 +198,18 @@ public record Configuration(
         https,
         gateway == null ? null : gateway.withAddress(itsHost, itsPort),
         backup,
-        integrations);
+        integrations,
+        warmUp);
+  }
+
+  private static boolean readWarmUpDefault() {
+    return switch (System.getenv().getOrDefault(WARM_UP_VARIABLE, "")) {
+      case "", "true" -> true;
+      case "false" -> false;
+      default ->
+          throw new CommandException(
+              ExitCode.USAGE, WARM_UP_VARIABLE + " in the environment must be true or false.");
+    };
   }
 
   private static Batching readBatching(YamlSection log) {

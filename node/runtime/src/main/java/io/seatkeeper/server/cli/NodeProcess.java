@@ -102,6 +102,8 @@ public final class NodeProcess implements ProcessSupervisor.Child {
     command.addAll(options);
     ProcessBuilder builder =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    // Demos, rehearsals and tests share one machine with their nodes.
+    builder.environment().putIfAbsent(Configuration.WARM_UP_VARIABLE, "false");
     builder.environment().putAll(launchOptions.environment());
     long logStartBytes = Files.exists(log) ? Files.size(log) : 0;
     Process process = builder.start();

@@ -13,6 +13,7 @@ import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.systemd.SystemdNotifier;
 import io.seatkeeper.server.telemetry.LogFormat;
+import io.seatkeeper.server.warmup.WarmUpTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -140,7 +141,16 @@ public final class ServeCommand implements Callable<Integer> {
     SystemdNotifier systemd = systemdNotifier();
     FatalExit fatalExit = createFatalExit(configuration, systemd);
     SeatkeeperServer server = start(configuration, fatalExit);
-    addShutdownHook(server::close, fatalExit, systemd);
+    WarmUpTask warmUp = WarmUpTask.start(server, configuration.warmUp());
+    addShutdownHook(
+        () -> {
+          try (warmUp) {
+            warmUp.cancel();
+            server.close();
+          }
+        },
+        fatalExit,
+        systemd);
     if (configuration.backup() != null) {
       server.startBackup(configuration.backup(), configuration.telemetry().node());
     }

@@ -7,6 +7,8 @@ import io.seatkeeper.server.api.Api;
 import io.seatkeeper.server.api.admin.cluster.BackupEndpoints;
 import io.seatkeeper.server.api.admin.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.admin.cluster.NodeReporter;
+import io.seatkeeper.server.api.admin.cluster.WarmUpControl;
+import io.seatkeeper.server.api.admin.cluster.WarmUpEndpoints;
 import io.seatkeeper.server.api.admin.events.EventStatisticsEndpoint;
 import io.seatkeeper.server.api.admin.events.LiveEndpoints;
 import io.seatkeeper.server.api.admin.moves.CellMover;
@@ -60,6 +62,8 @@ final class HttpStack implements AutoCloseable {
   private final Listeners listeners;
   private final AcmeHttpsPorts https;
   private final ClusterEndpoints cluster;
+  private final WarmUpEndpoints warmUp;
+  private volatile @Nullable String pageCookie;
 
   HttpStack(
       ServerConfig config,
@@ -95,6 +99,7 @@ final class HttpStack implements AutoCloseable {
     node.router().subscribe(_ -> metricRegistry.doubleSaleDetector());
     routes.addAll(
         new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
+    this.warmUp = new WarmUpEndpoints(node, api.events(), context.cells(), metricRegistry, time);
     this.cluster =
         new ClusterEndpoints(
             new NodeReporter(
@@ -107,8 +112,10 @@ final class HttpStack implements AutoCloseable {
             config.telemetry().alertmanager(),
             drain.standaloneDrain(),
             time,
-            context.cells());
-    Stream.concat(cluster.routes().stream(), new BackupEndpoints(node, backup).routes().stream())
+            context.cells(),
+            warmUp);
+    Stream.of(cluster.routes(), warmUp.routes(), new BackupEndpoints(node, backup).routes())
+        .flatMap(List::stream)
         .forEach(route -> routes.add(route.withScopeCheck(keys)));
     this.page =
         new PageHandler(
@@ -156,10 +163,31 @@ final class HttpStack implements AutoCloseable {
     cellPort.start(context.cells(), listeners);
   }
 
-  private static Handler<HttpServerRequest> pageHandler(
+  private Handler<HttpServerRequest> pageHandler(
       ServerConfig config, Handler<HttpServerRequest> page) {
     HttpsSettings https = config.https();
-    return https == null ? page : new HttpsRedirect(https.port(), page);
+    Handler<HttpServerRequest> handler =
+        https == null ? page : new HttpsRedirect(https.port(), page);
+    return request -> {
+      String required = pageCookie;
+      if (required == null || required.equals(request.getHeader("cookie"))) {
+        handler.handle(request);
+      } else {
+        var _ = request.response().setStatusCode(404).end();
+      }
+    };
+  }
+
+  void restrictPages(String cookie) {
+    pageCookie = cookie;
+  }
+
+  void attachWarmUp(WarmUpControl control) {
+    warmUp.attach(control);
+  }
+
+  boolean hasAcmeHost() {
+    return !api.certificates().hostName().isEmpty();
   }
 
   CellMover cellMover() {

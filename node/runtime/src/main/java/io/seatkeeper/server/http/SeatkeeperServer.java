@@ -10,6 +10,7 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.cluster.WarmUpControl;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
 import io.seatkeeper.server.api.admin.moves.CellBalancer;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
@@ -50,6 +51,8 @@ public final class SeatkeeperServer implements AutoCloseable {
   private static final long TEXT_REFRESH_MILLIS = 1000;
 
   private final Node node;
+  private final ServerConfig config;
+  private final ActiveMailServer mail;
   private final TimeSource time;
   private final Tracing tracing;
   private final InitialKeysFile initialKeysFile;
@@ -82,6 +85,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     Scheduler scheduler = config.node().scheduler();
     this.time = scheduler.time();
     this.node = node;
+    this.config = config;
     this.drain = new DrainState(node);
     this.tracing = tracing;
     this.drainMillis = config.bounds().drainMillis();
@@ -106,7 +110,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             operatorKey,
             pageSalePolicy::maySell);
     keys.refresh();
-    ActiveMailServer mail = new ActiveMailServer(config.mail());
+    this.mail = new ActiveMailServer(config.mail());
     CellPort cellPort = new CellPort(config);
     ApiContext context =
         ApiContext.create(
@@ -252,6 +256,32 @@ public final class SeatkeeperServer implements AutoCloseable {
     http.watchPageSources(sources);
   }
 
+  /** Lets the API start and report this process's warm-up. */
+  public void attachWarmUp(WarmUpControl control) {
+    http.attachWarmUp(control);
+  }
+
+  /** Serves the pages, which contain public keys, only to requests with this Cookie header. */
+  public void restrictPages(String cookie) {
+    http.restrictPages(cookie);
+  }
+
+  public ServerConfig config() {
+    return config;
+  }
+
+  public boolean sendsMail() {
+    return mail.isEnabled();
+  }
+
+  public boolean servesHttps() {
+    return config.https() != null || http.hasAcmeHost();
+  }
+
+  public boolean isReady() {
+    return drain.readiness().ready();
+  }
+
   public int port() {
     return http.port();
   }
@@ -298,8 +328,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             shards.getFirst().index());
   }
 
-  /** The node, for tests that break it. */
-  Node node() {
+  public Node node() {
     return node;
   }
 

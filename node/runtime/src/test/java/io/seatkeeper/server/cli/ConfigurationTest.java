@@ -40,7 +40,7 @@ class ConfigurationTest {
     assertThat(example().lines().map(String::strip))
         .as("settings in the example")
         .filteredOn(line -> line.matches("[a-z-]+: \\S.*"))
-        .hasSize(52);
+        .hasSize(53);
   }
 
   @Test

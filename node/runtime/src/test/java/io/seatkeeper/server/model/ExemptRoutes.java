@@ -29,6 +29,7 @@ final class ExemptRoutes {
           "POST /v1/cluster/shards/{shard}/transfer",
           "PUT /v1/cluster/nodes/{node}/drain",
           "PUT /v1/cluster/backup",
+          "POST /v1/cluster/warm-up",
           "POST /v1/webhooks/{webhook}/deliveries",
           // The waiting room ends with a hold token, before there is an order.
           "POST /v1/events/{event}/line",

@@ -20,6 +20,9 @@ import io.seatkeeper.server.http.RetryMemory;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.telemetry.Telemetry;
+import io.seatkeeper.server.warmup.ClusterShape;
+import io.seatkeeper.server.warmup.ScratchRound;
+import io.seatkeeper.server.warmup.SelfSignedCertificate;
 import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
@@ -31,6 +34,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 
@@ -52,15 +56,24 @@ public final class AotTrainingCommand implements Callable<Integer> {
   private static final int CONNECTIONS = 16;
   private static final int NODES = 3;
   private static final int SHARDS = 2;
+  private static final int PURCHASES = 200;
 
   @Override
   public Integer call() throws InterruptedException {
     try (TemporaryFolder folder = TemporaryFolder.create("seatkeeper-prepare-")) {
       boolean ok = sellOnSingleNode(folder.path().resolve("alone")) && sellOnCluster(folder.path());
+      purchase(folder.path().resolve("purchases"));
       return ok ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     } catch (IOException | OnSaleException e) {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
     }
+  }
+
+  /** Loads the classes of orders, payments, tickets, emails and waiting rooms. */
+  private static void purchase(Path folder) throws IOException, InterruptedException {
+    ServerConfig defaults = ServerConfig.in(folder, (_, _) -> {});
+    ScratchRound.runOnce(
+        new ClusterShape(defaults, 0, 1, Set.of(ClusterShape.Trait.MAIL)), folder, PURCHASES);
   }
 
   private static boolean sellOnSingleNode(Path data)

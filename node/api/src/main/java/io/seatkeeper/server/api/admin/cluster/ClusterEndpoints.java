@@ -48,6 +48,7 @@ public final class ClusterEndpoints implements AutoCloseable {
   private static final long POLL_MILLIS = 50;
 
   private final TimeSource time;
+  private final WarmUpEndpoints warmUp;
   private final NodeReporter reporter;
   private final @Nullable ClusterAdminClient clusterAdminClient;
   private final AtomicBoolean standaloneDraining;
@@ -68,7 +69,9 @@ public final class ClusterEndpoints implements AutoCloseable {
       @Nullable URI alertmanager,
       AtomicBoolean standaloneDraining,
       TimeSource time,
-      Cells cells) {
+      Cells cells,
+      WarmUpEndpoints warmUp) {
+    this.warmUp = warmUp;
     this.reporter = reporter;
     this.standaloneDraining = standaloneDraining;
     this.time = time;
@@ -96,6 +99,7 @@ public final class ClusterEndpoints implements AutoCloseable {
   private byte[] reportForPeer(String subject, int amount) {
     return switch (subject) {
       case CLUSTER_SUBJECT -> Json.type(Cluster.class).toJsonBytes(state.current());
+      case WarmUpEndpoints.SUBJECT -> warmUp.localReport(amount);
       case ClusterState.SUBJECT -> state.localReport();
       case ClusterCommandRates.SUBJECT -> clusterCommandRates.localReport(amount);
       default -> throw new PeerRefusedException("This build does not report on " + subject + ".");

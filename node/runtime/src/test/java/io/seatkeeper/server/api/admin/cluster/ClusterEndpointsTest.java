@@ -89,6 +89,31 @@ class ClusterEndpointsTest {
   }
 
   @Test
+  void shouldWarmUpEveryNodeAndBeReadyOnlyWhenAllAre() {
+    first.server().server().attachWarmUp(new InstantWarmUp());
+
+    Response started =
+        second.send("POST", WarmUpEndpoints.PATH, second.secretKey(), null, Map.of());
+
+    assertThat(named(started, "nodes", "node", "n1")).containsEntry("state", "ready");
+    assertThat(started.json("state")).isEqualTo("off");
+  }
+
+  private static final class InstantWarmUp implements WarmUpControl {
+    private volatile State state = State.IDLE;
+
+    @Override
+    public State state() {
+      return state;
+    }
+
+    @Override
+    public void request() {
+      state = State.READY;
+    }
+  }
+
+  @Test
   void shouldShowEveryNodeAndItsCopiesWhicheverIsAsked() {
     for (TestServer asked : List.of(first.server(), second)) {
       Response cluster = asked.get(CLUSTER);

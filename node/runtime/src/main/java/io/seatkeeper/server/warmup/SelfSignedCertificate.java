@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.cli;
+package io.seatkeeper.server.warmup;
 
 import io.seatkeeper.replication.tls.TlsFiles;
 import java.io.IOException;
@@ -21,14 +21,14 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /** A throwaway certificate that is its own CA, for a cluster that runs in one process. */
-final class SelfSignedCertificate {
+public final class SelfSignedCertificate {
   /** The {@code notAfter} value for a certificate without an expiry date (RFC 5280). */
   private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
   private SelfSignedCertificate() {}
 
   /** Writes a new key, and a certificate for that IP address, into a folder. */
-  static TlsFiles write(Path folder, String ipAddress) throws IOException {
+  public static TlsFiles write(Path folder, String ipAddress) throws IOException {
     try {
       KeyPair keys = KeyPairGenerator.getInstance("EC").generateKeyPair();
       Path certificate =

@@ -1,0 +1,243 @@
+package io.seatkeeper.server.warmup;
+
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.thread.Threads;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.replication.tls.TlsFileException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+
+/** Starts a scratch cluster, lets a crowd buy from it, and removes it. */
+public final class ScratchRound implements Round {
+  /**
+   * The numbers of concurrent buyers in turn. Crowds fill the batches, and the lulls leave a
+   * processor to the compiler, which is the bottleneck.
+   */
+  private static final List<Integer> WAVES = List.of(64, 1, 2, 64, 1, 8);
+
+  private static final Duration WAVE = Duration.ofMillis(500);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final int MAX_ERRORS = 200;
+
+  private final TimeSource time;
+  private final int visits;
+  private final Thread thread;
+  private final AtomicInteger purchases = new AtomicInteger();
+  private final AtomicInteger nextSeat = new AtomicInteger();
+  private final List<ScratchClient> clients = new ArrayList<>();
+  private final CompletableFuture<Boolean> started = new CompletableFuture<>();
+  private final List<String> errors = new ArrayList<>();
+  private int begun;
+  private int ended;
+  private int concurrency;
+  private boolean paused;
+  private volatile boolean stopped;
+  private volatile @Nullable String failure;
+
+  private ScratchRound(ClusterShape shape, Path folder, int visits) {
+    this.time = shape.real().node().time();
+    this.visits = visits;
+    this.thread = newThread("warm-up-round").unstarted(() -> run(shape, folder));
+  }
+
+  static ScratchRound start(ClusterShape shape, Path folder, int visits) {
+    ScratchRound round = new ScratchRound(shape, folder, visits);
+    round.thread.start();
+    return round;
+  }
+
+  /**
+   * Runs one round to its end.
+   *
+   * @param folder is deleted, with all that it contains
+   * @throws IOException if the round failed
+   */
+  public static void runOnce(ClusterShape shape, Path folder, int visits)
+      throws IOException, InterruptedException {
+    ScratchRound round = start(shape, folder, visits);
+    try {
+      round.thread.join();
+    } finally {
+      round.stop();
+    }
+    if (round.failure != null) {
+      throw new IOException("The training purchases failed: " + round.failure);
+    }
+  }
+
+  private Thread.Builder newThread(String name) {
+    return Thread.ofPlatform()
+        .name(name)
+        .daemon()
+        .uncaughtExceptionHandler((_, e) -> fail(e.toString()));
+  }
+
+  private void run(ClusterShape shape, Path folder) {
+    // A starting node waits for its peers without a limit.
+    var _ =
+        started
+            .orTimeout(START_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+            .exceptionally(
+                _ -> {
+                  fail("the scratch cluster did not start in time");
+                  thread.interrupt();
+                  return false;
+                });
+    try (var _ = ScratchLogFilter.silenceCurrentThread();
+        ScratchCluster cluster = new ScratchCluster(shape, folder, this::fail)) {
+      try {
+        cluster.start(() -> stopped);
+      } finally {
+        started.complete(true);
+      }
+      if (!stopped) {
+        sell(cluster);
+      }
+    } catch (IOException | GeneralSecurityException | TlsFileException | InterruptedException e) {
+      fail(NodeHealth.rootMessage(e));
+    }
+  }
+
+  private void sell(ScratchCluster cluster) throws IOException, InterruptedException {
+    List<Thread> threads = new ArrayList<>();
+    try {
+      ScratchClient organiser = newClient(cluster);
+      ScratchEvents.create(organiser, visits, time.instant());
+      threads.add(newThread("warm-up-watcher").start(() -> watch(organiser)));
+      // Not virtual threads, which would queue with the real node's requests.
+      for (int rank = 0; rank < WAVES.getFirst(); rank++) {
+        int own = rank;
+        ScratchClient client = newClient(cluster);
+        threads.add(newThread("warm-up-buyer").start(() -> buy(client, own)));
+      }
+      runWaves();
+    } finally {
+      clients.forEach(ScratchClient::close);
+      threads.forEach(Thread::interrupt);
+      threads.forEach(Threads::join);
+    }
+  }
+
+  private ScratchClient newClient(ScratchCluster cluster) {
+    clients.add(new ScratchClient(cluster, clients.size(), time));
+    return clients.getLast();
+  }
+
+  private synchronized void runWaves() throws InterruptedException {
+    for (int wave = 0; !stopped; wave++) {
+      concurrency = WAVES.get(wave % WAVES.size());
+      notifyAll();
+      wait(WAVE.toMillis());
+    }
+  }
+
+  private void buy(ScratchClient client, int rank) {
+    ScratchBuyer buyer = new ScratchBuyer(client, nextSeat);
+    try {
+      while (true) {
+        int visit = awaitTurn(rank);
+        try {
+          purchases.addAndGet(buyer.visit(visit) ? 1 : 0);
+        } catch (IOException e) {
+          recordError(e);
+        }
+        endVisit();
+      }
+    } catch (InterruptedException _) {
+      client.close();
+    }
+  }
+
+  /** Follows the live feed of the event that is being sold. */
+  private void watch(ScratchClient client) {
+    try {
+      while (!stopped) {
+        client.actAs(false, true, false);
+        try {
+          client.get(ScratchEvents.path(currentEvent()) + "/changes");
+        } catch (IOException e) {
+          recordError(e);
+        }
+        time.sleep(WAVE);
+      }
+    } catch (InterruptedException _) {
+      client.close();
+    }
+  }
+
+  private synchronized String currentEvent() {
+    return ScratchEvents.keyFor(Math.min(begun, visits - 1));
+  }
+
+  private synchronized int awaitTurn(int rank) throws InterruptedException {
+    while (stopped || paused || rank >= concurrency || begun == visits) {
+      wait();
+    }
+    if (begun % ScratchEvents.BUYERS_PER_EVENT == 0) {
+      nextSeat.set(0);
+    }
+    return begun++;
+  }
+
+  private synchronized void endVisit() {
+    if (++ended == visits) {
+      stop();
+    }
+  }
+
+  /** A busy machine causes a few. */
+  private synchronized void recordError(IOException error) {
+    if (!stopped) {
+      errors.add(error.toString());
+      if (errors.size() == MAX_ERRORS) {
+        fail(errors.getFirst());
+      }
+    }
+  }
+
+  synchronized List<String> errors() {
+    return errors.stream().distinct().toList();
+  }
+
+  private synchronized void fail(String reason) {
+    failure = failure == null ? reason : failure;
+    stop();
+  }
+
+  @Override
+  public synchronized void setPaused(boolean wanted) {
+    if (paused != wanted) {
+      paused = wanted;
+      notifyAll();
+    }
+  }
+
+  @Override
+  public synchronized void stop() {
+    stopped = true;
+    notifyAll();
+  }
+
+  @Override
+  public boolean isOver() {
+    return !thread.isAlive();
+  }
+
+  @Override
+  public int purchases() {
+    return purchases.get();
+  }
+
+  @Override
+  public @Nullable String failure() {
+    return failure;
+  }
+}
