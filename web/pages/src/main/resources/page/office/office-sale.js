@@ -1,6 +1,7 @@
 import { css, html, nothing } from 'lit';
 import './draw-warning.js';
 import './office-room-hint.js';
+import './office-warm-up.js';
 import './sale-warning.js';
 import { renderLacks } from './event-path.js';
 import { eventPath } from './office-desk.js';
@@ -142,6 +143,7 @@ export class OfficeSale extends OfficePart {
           ${sale.opensInMillis ? html`<span>${text('sale.opensIn', { time: lasting(sale.opensInMillis) })}</span>` : nothing}</div>
         <p class="hint">${state.says}</p>
         ${this.renderRunning()}
+        ${sale.state === 'scheduled' ? html`<office-warm-up .desk=${this.desk} .event=${this.event}></office-warm-up>` : nothing}
         ${sale.state === 'scheduled' ? html`<office-room-hint .desk=${this.desk} .event=${this.event}></office-room-hint>` : nothing}
         ${this.notes.map((note) => html`<p class="notice warn">${note}</p>`)}
         ${this.lacks.length > 0 ? html`<div class="notice warn" id="lacks">${renderLacks(this.lacks, this.event)}</div>` : nothing}

@@ -3,6 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Route.FulfillOptions;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
@@ -44,6 +45,35 @@ class BoxOfficeRoomTest {
   /** What stands under a name among the figures. */
   private static void awaitFigure(BoxOfficeClerk clerk, String name, int count) {
     clerk.find(".tile:has(p:text-is('%s')):has(b:text-is('%d'))".formatted(name, count)).waitFor();
+  }
+
+  @Test
+  void shouldShowWhetherTheNodesAreReadyForAScheduledSale() {
+    show = show.later();
+    Instant soon = Instant.now().plus(2, ChronoUnit.HOURS).truncatedTo(ChronoUnit.SECONDS);
+    server.put(show.path("/sale/schedule"), "{'onSaleAt':'" + soon + "'}");
+    JsonObject status = new JsonObject(server.get(show.path("/warm-up"))).put("state", "idle");
+    try (BoxOfficeClerk clerk = clerk(Look.DARK)) {
+      clerk
+          .page()
+          .route(
+              "**/warm-up",
+              route ->
+                  route.fulfill(
+                      new FulfillOptions()
+                          .setContentType("application/json")
+                          .setBody(status.encode())));
+      clerk.go("event/" + show.key() + "/sale");
+      clerk.find("#warm-up:has-text('will start warming up')").waitFor();
+      clerk.checkLayout("office-warm-up-later");
+
+      status.put("state", "ready");
+
+      clerk.find("#warm-up:has-text('Ready for the on-sale')").waitFor();
+      clerk.checkLayout("office-warm-up-ready");
+      clerk.page().setViewportSize(Look.PHONE.width(), Look.PHONE.height());
+      clerk.checkLayout("office-warm-up-phone");
+    }
   }
 
   @Test
