@@ -42,6 +42,7 @@ class InstallationTest {
       cd /
       dpkg --install /tmp/seatkeeper.deb
       seatkeeper --version
+      test -s /usr/share/seatkeeper/seatkeeper-*.aot
       runuser -u seatkeeper -- seatkeeper demo --exit-when-sold-out --fans 300 \\
         --chart /usr/share/doc/seatkeeper/examples/theatre.json
       test -f /usr/lib/systemd/system/seatkeeper@.service
