@@ -1,5 +1,6 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.bestavailable.BestAvailable;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Selection;

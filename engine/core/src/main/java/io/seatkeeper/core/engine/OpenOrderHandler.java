@@ -13,6 +13,7 @@ import io.seatkeeper.core.outcome.Outcome.OrderOpened;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.pricing.CheckoutPricer;
+import io.seatkeeper.core.pricing.PendingHold;
 import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;

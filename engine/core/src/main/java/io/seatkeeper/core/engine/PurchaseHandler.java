@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.pricing.PendingHold;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

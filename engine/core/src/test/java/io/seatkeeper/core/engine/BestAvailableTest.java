@@ -2,6 +2,7 @@ package io.seatkeeper.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.bestavailable.BestAvailable;
 import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.chart.ObjectKind;

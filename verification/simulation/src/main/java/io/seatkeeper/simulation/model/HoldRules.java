@@ -8,6 +8,9 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
+import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Change;
@@ -15,6 +18,7 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Model rules for holding named objects and best available seats. */
@@ -38,8 +42,32 @@ final class HoldRules {
     return new Outcome.ObjectsHeld(hold.token.token, hold.token.deadlineLogMillis, hold.selections);
   }
 
+  /** A purchase is a hold and then an order. Unlike the engine, the model undoes a rejected one. */
+  Outcome startPurchase(StartPurchase command, OpenOrderRules openRules) {
+    OpenOrder open = command.open();
+    ModelRejection.throwIf(
+        command.hold().lease().token() != open.token(), Rejection.MALFORMED_COMMAND, "token");
+    Outcome repeated = openRules.repeatedOutcome(open, List.of());
+    if (repeated != null) {
+      return repeated;
+    }
+    List<Runnable> undo = new ArrayList<>();
+    try {
+      List<OrderItem> held = new ArrayList<>();
+      for (Pick pick : holdUndoably(command.hold(), undo)) {
+        held.add(
+            new OrderItem(
+                pick.object().event.number, pick.index(), pick.quantity(), command.ticketType()));
+      }
+      return openRules.openNew(open, open.items().isEmpty() ? held : open.items());
+    } catch (ModelRejection rejected) {
+      undo.reversed().forEach(Runnable::run);
+      throw rejected;
+    }
+  }
+
   /** Holds, and adds the steps that restore the earlier state. */
-  List<Pick> holdUndoably(HoldCommand command, List<Runnable> undo) {
+  private List<Pick> holdUndoably(HoldCommand command, List<Runnable> undo) {
     CheckedHold hold = check(command);
     if (!shard.tokens.contains(hold.token)) {
       undo.add(() -> shard.tokens.remove(hold.token));

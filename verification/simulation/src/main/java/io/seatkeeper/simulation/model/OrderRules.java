@@ -70,8 +70,7 @@ final class OrderRules {
     shard.checkBehaviour(needed);
     return switch (command) {
       case OpenOrder open -> openRules.open(open);
-      case OrderCommand.StartPurchase start ->
-          new PurchaseRules(shard, shard.holdRules, openRules).start(start);
+      case OrderCommand.StartPurchase start -> shard.holdRules.startPurchase(start, openRules);
       case ConfirmOrder confirm -> confirm(confirm);
       case FailOrder fail -> fail(fail);
       case CancelOrder cancel -> cancel(cancel);

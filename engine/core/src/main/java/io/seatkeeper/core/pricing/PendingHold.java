@@ -1,4 +1,4 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.pricing;
 
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.OrderItem;
@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A hold that has passed its checks, and will be applied just before its order. */
-record PendingHold(List<Selection> selections, ChannelAccess access) {
-  static final PendingHold NONE = new PendingHold(List.of(), ChannelAccess.GENERAL);
+public record PendingHold(List<Selection> selections, ChannelAccess access) {
+  public static final PendingHold NONE = new PendingHold(List.of(), ChannelAccess.GENERAL);
 
-  boolean isNone() {
+  public boolean isNone() {
     return selections.isEmpty();
   }
 
-  List<OrderItem> toItems(String ticketType) {
+  public List<OrderItem> toItems(String ticketType) {
     List<OrderItem> items = new ArrayList<>();
     for (Selection selection : selections) {
       for (int at = 0; at < selection.size(); at++) {
@@ -27,7 +27,7 @@ record PendingHold(List<Selection> selections, ChannelAccess access) {
   }
 
   /** The quantity that it takes of an item's object. */
-  int quantityOf(OrderItem item) {
+  public int quantityOf(OrderItem item) {
     for (Selection selection : selections) {
       for (int at = 0; selection.event() == item.event() && at < selection.size(); at++) {
         if (selection.object(at) == item.object()) {

@@ -1,4 +1,4 @@
-package io.seatkeeper.core.engine;
+package io.seatkeeper.core.bestavailable;
 
 import io.seatkeeper.core.chart.BestAvailableSeatIndex;
 import io.seatkeeper.core.chart.Venue;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * counts all open seats, whatever their channel, category, section or accessibility. Chosen seats
  * are returned in index order.
  */
-final class BestAvailable {
+public final class BestAvailable {
   private static final long NONE = Long.MAX_VALUE;
 
   private final BestAvailableSeatIndex index;
@@ -63,7 +63,7 @@ final class BestAvailable {
   }
 
   /** An event's current availability. */
-  interface OpenPlaces {
+  public interface OpenPlaces {
     /**
      * Bit set of open seats: bit {@code spot & 63} of word {@code spot >>> 6}. Called for every
      * seat that is examined.
@@ -87,7 +87,7 @@ final class BestAvailable {
    * Chooses places; null if there are none. The requested categories, section and zone must exist,
    * and the count must be 1 to 50.
    */
-  static @Nullable Selection choose(
+  public static @Nullable Selection choose(
       BestAvailableSeatIndex index, OpenPlaces places, HoldBestAvailable request) {
     return new BestAvailable(index, places, request).choose();
   }
