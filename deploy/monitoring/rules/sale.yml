@@ -7,24 +7,24 @@ groups:
     rules:
       - record: cluster:seatkeeper_holds:rate1m
         expr: |
-          sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_count{route=~"/v1/(events/[^/]+/)?holds", method="POST", status!~"429|503"}[1m]))
+          sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_count{route=~"/v1/(events/[^/]+/)?(holds|purchases)", method="POST", status!~"429|503"}[1m]))
       - record: cluster:seatkeeper_holds:rate5m
         expr: |
-          sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_count{route=~"/v1/(events/[^/]+/)?holds", method="POST", status!~"429|503"}[5m]))
+          sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_count{route=~"/v1/(events/[^/]+/)?(holds|purchases)", method="POST", status!~"429|503"}[5m]))
       - record: cluster:seatkeeper_holds:rate1h
         expr: |
-          sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_count{route=~"/v1/(events/[^/]+/)?holds", method="POST", status!~"429|503"}[1h]))
+          sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_count{route=~"/v1/(events/[^/]+/)?(holds|purchases)", method="POST", status!~"429|503"}[1h]))
       - record: cluster:seatkeeper_holds_slow:ratio_rate1m
         expr: |
-          1 - sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_bucket{route=~"/v1/(events/[^/]+/)?holds", method="POST", status!~"429|503", le="1.0"}[1m]))
+          1 - sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_bucket{route=~"/v1/(events/[^/]+/)?(holds|purchases)", method="POST", status!~"429|503", le="1.0"}[1m]))
           / cluster:seatkeeper_holds:rate1m
       - record: cluster:seatkeeper_holds_slow:ratio_rate5m
         expr: |
-          1 - sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_bucket{route=~"/v1/(events/[^/]+/)?holds", method="POST", status!~"429|503", le="1.0"}[5m]))
+          1 - sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_bucket{route=~"/v1/(events/[^/]+/)?(holds|purchases)", method="POST", status!~"429|503", le="1.0"}[5m]))
           / cluster:seatkeeper_holds:rate5m
       - record: cluster:seatkeeper_holds_slow:ratio_rate1h
         expr: |
-          1 - sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_bucket{route=~"/v1/(events/[^/]+/)?holds", method="POST", status!~"429|503", le="1.0"}[1h]))
+          1 - sum by (cluster, cell) (rate(seatkeeper_http_requests_seconds_bucket{route=~"/v1/(events/[^/]+/)?(holds|purchases)", method="POST", status!~"429|503", le="1.0"}[1h]))
           / cluster:seatkeeper_holds:rate1h
 
       # Fast burn: 14.4 times the error budget, over both five minutes and one minute.

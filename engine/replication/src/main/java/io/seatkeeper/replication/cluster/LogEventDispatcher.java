@@ -136,7 +136,7 @@ final class LogEventDispatcher implements ShardStateMachine.LogListener {
   private void reportQueueing(AppliedShard.Entry entry) {
     int sales = 0;
     for (ApplyResult result : entry.results()) {
-      sales += result.changes().isEmpty() ? 0 : 1;
+      sales += !result.changes().isEmpty() || AppliedShard.isTakenRejection(result) ? 1 : 0;
     }
     if (sales > 1) {
       listeners.onQueued(sales - 1, entry.logMillis() - previousLogMillis);

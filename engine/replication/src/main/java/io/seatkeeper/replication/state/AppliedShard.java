@@ -162,7 +162,7 @@ public final class AppliedShard implements InternalCommands.AppliedState {
     return changedIndex;
   }
 
-  private static boolean isTakenRejection(ApplyResult result) {
+  public static boolean isTakenRejection(ApplyResult result) {
     return result.outcome() instanceof Refused refused && refused.rejection().isSeatTaken();
   }
 

@@ -97,8 +97,8 @@ public final class RequestProgress {
     joining = true;
   }
 
-  /** The time since the request arrived, including its wait for admission. */
-  public long waitedNanos() {
-    return EventLoopMailbox.nanos() - beganNanos + (admission == null ? 0 : admission.waitedNanos);
+  /** How long the request waited unread before its admission. */
+  public long queuedNanos() {
+    return admission == null ? 0 : admission.waitedNanos;
   }
 }

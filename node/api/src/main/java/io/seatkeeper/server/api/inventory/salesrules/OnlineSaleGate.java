@@ -64,9 +64,11 @@ public final class OnlineSaleGate {
       Closure closed = cachedClosure(event);
       if (closed == null) {
         return () ->
-            request.events().forEach(each -> rejectIfClosed(exchange, each, evaluateRule(each)));
+            request.events().forEach(each -> rejectIfClosed(request, each, evaluateRule(each)));
       }
-      rejectIfClosed(exchange, event, closed);
+      if (excludesCaller(closed, exchange)) {
+        return () -> rejectIfClosed(request, event, closed);
+      }
     }
     return null;
   }
@@ -96,9 +98,15 @@ public final class OnlineSaleGate {
     return closed;
   }
 
-  private static void rejectIfClosed(Exchange exchange, EventMetadata event, Closure closed) {
+  private static boolean excludesCaller(Closure closed, Exchange exchange) {
     boolean builtInPage = exchange.credential().name().isEmpty();
-    if (closed == Closure.FOR_ALL_BUYERS || (closed == Closure.ON_THE_PAGE && builtInPage)) {
+    return closed == Closure.FOR_ALL_BUYERS || (closed == Closure.ON_THE_PAGE && builtInPage);
+  }
+
+  /** A retry still gets its first outcome. */
+  private static void rejectIfClosed(SaleRequest request, EventMetadata event, Closure closed) {
+    if (excludesCaller(closed, request.exchange())
+        && event.shard().read(view -> view.outcomeOf(request.key()) == null)) {
       throw Problem.of(
               ProblemCode.ONLINE_BOOKING_CLOSED,
               "Online booking for event "

@@ -74,6 +74,15 @@ public final class HoldTokenIssuer {
     return token;
   }
 
+  /** Keeps the token that a late retry gets from outliving the first one. */
+  public HoldToken limitLifetime(Credential credential, HoldToken token, long remainingMillis) {
+    return leases.reissue(
+        credential.tokens(),
+        token.lease().token(),
+        Math.min(token.holdMillis(), remainingMillis),
+        token.lease().buyer());
+  }
+
   private String verifyBuyer(Credential credential, NewHoldToken wanted) {
     credential.tokens().rejectQueuePageKey();
     if (signedBuyers) {

@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.exchange.EventLoopMailbox;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.route.RouteTrait;
@@ -30,9 +31,10 @@ public final class RushThrottle implements AutoCloseable {
     if (route.beginsPurchase()) {
       return route.withEndpoint(
           exchange -> {
+            long sinceNanos = EventLoopMailbox.nanos() - exchange.progress().queuedNanos();
             exchange.interceptResponse(
                 response -> {
-                  budget.recordWait(1, exchange.progress().waitedNanos());
+                  budget.recordWait(1, EventLoopMailbox.nanos() - sinceNanos);
                   exchange.respond(response);
                 });
             route.endpoint().handle(exchange);

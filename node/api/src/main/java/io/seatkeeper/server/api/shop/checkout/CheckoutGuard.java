@@ -1,11 +1,13 @@
 package io.seatkeeper.server.api.shop.checkout;
 
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -14,16 +16,22 @@ import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.CheckoutRecord;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.NewBuyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Enforces an event's checkout settings before a buyer pays. Not for event loops. */
 public final class CheckoutGuard {
+  private static final int MAX_SAVED_REQUESTS = 50_000;
+
   private final DocumentStore<CheckoutSettings> settings;
   private final SellerEndpoints sellers;
   private final PersonalDataStore personalData;
   private final AddressLimit limit;
+  private final Map<RequestKey, Boolean> savedRequests =
+      Collections.synchronizedMap(BoundedMap.fifo(MAX_SAVED_REQUESTS));
   private volatile @Nullable BuyerWriter buyerWriter;
 
   /** Validates and stores a buyer, which needs features that depend on this one. */
@@ -48,12 +56,19 @@ public final class CheckoutGuard {
     buyerWriter = writer;
   }
 
-  /** Stores the buyer that came with a payment. */
-  public void saveBuyer(Exchange exchange, LoadedOrder order, NewBuyer buyer)
+  /**
+   * Stores the buyer that came with a payment. A retry on this node does not undo later
+   * corrections.
+   */
+  public void saveBuyer(Exchange exchange, RequestKey request, LoadedOrder order, NewBuyer buyer)
       throws InterruptedException {
+    if (savedRequests.containsKey(request)) {
+      return;
+    }
     try {
       Objects.requireNonNull(buyerWriter)
           .update(exchange, order.event(), order.order().reference(), buyer);
+      savedRequests.put(request, true);
     } catch (ProblemException e) {
       String pointer = e.problem().pointer();
       throw pointer == null ? e : e.problem().withPointer("/buyer" + pointer).toException();

@@ -23,7 +23,9 @@ public final class PurchaseBodies {
   @Json
   @ApiDoc("Either items or bestAvailable.")
   public record NewPurchase(
-      @ApiDoc("The places to hold, and their tickets.")
+      @ApiDoc(
+              "The places to hold, and their tickets. To order places that a token holds already,"
+                  + " use POST …/orders instead.")
           @FieldLimits(min = 1, max = Limits.OBJECTS_PER_COMMAND)
           @Nullable List<Ticket> items,
       @Nullable BestAvailable bestAvailable,
@@ -65,8 +67,8 @@ public final class PurchaseBodies {
   @ResponseSchema
   public record StartedPurchase(
       @ApiDoc(
-              "The token that holds the places. After a declined card, open another order with it."
-                  + " A retry may return a different text for the same token.")
+              "The token that holds the places. After a declined card, it still does: send it to"
+                  + " POST …/orders. A retry may return a different text for the same token.")
           String holdToken,
       @ApiDoc("Time until the token expires; 0 once it has ended.") long remainingMillis,
       Order order) {}

@@ -93,10 +93,11 @@ record PurchaseEndpoint(
     Order order =
         queueStatus.withPosition(
             event.key(), found.toBody(exchange, exchange.credential().secret()));
+    long remaining = tokenRemainingMillis(found);
+    boolean late = given == null && (reply.repeated() || remaining == 0);
+    HoldToken shown = late ? tokens.limitLifetime(exchange.credential(), token, remaining) : token;
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(
-            201, new StartedPurchase(token.text(), tokenRemainingMillis(found), order)),
-        reply);
+        ApiResponse.json(201, new StartedPurchase(shown.text(), remaining, order)), reply);
   }
 
   private static void validate(NewPurchase body) {

@@ -132,7 +132,7 @@ public final class PaymentEndpoints {
       PublicKeyRestrictions.requireTestMode(exchange.credential());
     }
     if (body.buyer() != null && state == OrderState.OPEN) {
-      checkout.saveBuyer(exchange, found, body.buyer());
+      checkout.saveBuyer(exchange, key, found, body.buyer());
     }
     if (!exchange.credential().secret() && state == OrderState.OPEN) {
       checkout.admitToPayment(found);

@@ -10,6 +10,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
@@ -27,7 +28,7 @@ class PurchaseApiTest {
 
   @BeforeAll
   static void startServer() {
-    server = TestServer.start(directory);
+    server = TestServer.startAdjustable(directory);
   }
 
   private static String json(String text) {
@@ -169,5 +170,46 @@ class PurchaseApiTest {
     succeeded(pay(shop, order, "{'name':'Ada'}"));
 
     assertThat(buyer(shop, order).json("name")).isEqualTo("");
+  }
+
+  @Test
+  void shouldKeepACorrectionWhenThePaymentOfAnOpenOrderIsRetried() {
+    TestShop shop = TestShop.open(server, "corrected");
+    Opened order = opened(start(shop, SEAT));
+    String path = shop.path("/orders/" + order.order());
+    Map<String, String> key = TestServer.freshKey();
+    String withoutCard = json("{'buyer':{'name':'Adda'}}");
+    server.send("POST", path + "/payment", server.secretKey(), withoutCard, key);
+    succeeded(server.put(path + "/buyer", json("{'name':'Ada'}")));
+
+    server.send("POST", path + "/payment", server.secretKey(), withoutCard, key);
+
+    assertThat(buyer(shop, order).json("name")).isEqualTo("Ada");
+  }
+
+  @Test
+  void shouldGiveARetryItsOrderAfterOnlineBookingHasClosed() {
+    TestShop shop = TestShop.open(server, "closed");
+    String key = UUID.randomUUID().toString();
+    Opened first = opened(start(shop, PAIR, key));
+    succeeded(server.put(shop.path("/checkout"), json("{'closesAfterEvent':true}")));
+    succeeded(
+        server.put(
+            shop.path("/show"),
+            json("{'startsAt':'2020-01-01T19:00:00Z','timeZone':'Europe/Berlin'}")));
+
+    assertThat(opened(start(shop, PAIR, key)).order()).isEqualTo(first.order());
+    assertThat(start(shop, PAIR).code()).isEqualTo("ONLINE_BOOKING_CLOSED");
+  }
+
+  @Test
+  void shouldNotReviveAnExpiredTokenForARetry() {
+    TestShop shop = TestShop.open(server, "expired", 20_000);
+    String key = UUID.randomUUID().toString();
+    succeeded(start(shop, PAIR, key));
+    server.advance(Duration.ofSeconds(90));
+
+    assertThat(shop.hold(opened(start(shop, PAIR, key)).token(), "Stalls-A-1").code())
+        .isEqualTo("TOKEN_EXPIRED");
   }
 }
