@@ -10,12 +10,19 @@ import org.jspecify.annotations.Nullable;
  * Delays the next entry for clients that just got a response. Otherwise clients that send again
  * immediately split into two alternating halves, doubling the entries for the same requests.
  *
- * <p>If clients do not come back, the window opens less and less often. One thread opens it and
- * waits; any thread may report a request.
+ * <p>If clients do not come back, the window opens less and less often, unless the log is busy. One
+ * thread opens it and waits; any thread may report a request.
  */
 final class BatchLinger {
   private static final long MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
   private static final int MAX_SKIPPED = 256;
+
+  /**
+   * With this many requests and slow entries, waiting pays even if the same clients do not return.
+   */
+  private static final int BUSY_REQUESTS = 6;
+
+  private static final long BUSY_MAX_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final IntSupplier queued;
   private final TimeSource time;
@@ -42,16 +49,22 @@ final class BatchLinger {
    *     within that time, so these callers get their share of it
    */
   boolean tryOpen(int callers, long entryNanos) {
-    if (callers < 2) {
+    int requests = queued.getAsInt() + callers;
+    boolean busy = requests >= BUSY_REQUESTS && entryNanos > MAX_NANOS;
+    if (callers < 2 && !busy) {
       return false;
     }
-    if (toSkip > 0) {
+    if (toSkip > 0 && !busy) {
       toSkip--;
       return false;
     }
     replied = callers;
-    expected = queued.getAsInt() + callers;
-    endNanos = time.nanos() + Math.min(MAX_NANOS, entryNanos * callers / expected);
+    expected = requests;
+    endNanos =
+        time.nanos()
+            + (busy
+                ? Math.min(BUSY_MAX_NANOS, entryNanos)
+                : Math.min(MAX_NANOS, entryNanos * callers / expected));
     waiter = Thread.currentThread();
     return true;
   }

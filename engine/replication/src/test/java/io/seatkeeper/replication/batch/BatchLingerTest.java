@@ -60,6 +60,13 @@ class BatchLingerTest {
     assertThat(linger.signalArrival()).isFalse();
   }
 
+  @Test
+  void shouldKeepOpeningOnABusyLogWithSlowEntries() {
+    openedAfter(3, 0);
+
+    assertThat(linger.tryOpen(CALLERS, HOUR_NANOS)).isTrue();
+  }
+
   /** Answers so many entries; after which of them the window was open. */
   private List<Integer> openedAfter(int entries, int comingBack) {
     List<Integer> opened = new ArrayList<>();
