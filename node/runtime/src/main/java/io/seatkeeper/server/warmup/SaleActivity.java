@@ -71,7 +71,7 @@ final class SaleActivity implements AutoCloseable {
 
   /** Reads only the events that have changed, and those around their opening. For one thread. */
   Sample sample(long nowMillis) {
-    for (Shard shard : staleShards) {
+    for (Shard shard : List.copyOf(staleShards)) {
       staleShards.remove(shard);
       staleEvents.addAll(openingsByEvent.keySet());
       staleEvents.addAll(
@@ -81,7 +81,7 @@ final class SaleActivity implements AutoCloseable {
                       .map(event -> new EventId(shard, event.event()))
                       .toList()));
     }
-    for (EventId event : staleEvents) {
+    for (EventId event : List.copyOf(staleEvents)) {
       staleEvents.remove(event);
       reread(event);
     }

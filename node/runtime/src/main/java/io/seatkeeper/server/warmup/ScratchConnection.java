@@ -32,6 +32,8 @@ sealed interface ScratchConnection {
   int FEED_BYTES = 32_768;
 
   /**
+   * A response.
+   *
    * @param body may be only its beginning
    */
   record Response(int status, String causalToken, String body) {
@@ -59,6 +61,8 @@ sealed interface ScratchConnection {
   }
 
   /**
+   * Sends a request.
+   *
    * @param headers names and values in turn
    */
   Response send(String method, String path, List<String> headers, String body)

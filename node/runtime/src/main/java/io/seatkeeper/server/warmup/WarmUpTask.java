@@ -49,6 +49,8 @@ public final class WarmUpTask implements AutoCloseable {
   }
 
   /**
+   * Removes the files of an earlier warm-up, and starts to watch for sales.
+   *
    * @param automatic false to warm up only on command
    */
   public static WarmUpTask start(SeatkeeperServer server, boolean automatic) {

@@ -1,6 +1,5 @@
 package io.seatkeeper.testbed.load;
 
-
 import java.util.List;
 
 /** An event on sale in an overload test, whose seats are sold in adjacent pairs. */

@@ -30,6 +30,8 @@ public record ShopDatabase(PostgresServer server) {
       """;
 
   /**
+   * Starts PostgreSQL with the shop's tables.
+   *
    * @param moreSchema one statement per line
    */
   public static ShopDatabase start(int standbys, String moreSchema, ShutdownCleanup cleanup)

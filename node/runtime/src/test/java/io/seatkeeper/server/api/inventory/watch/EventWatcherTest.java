@@ -47,14 +47,14 @@ class EventWatcherTest {
   @AutoClose private static MovingNode node;
 
   private final String key = "event" + EVENTS.incrementAndGet();
-  private final TestShop shop = TestShop.open(node.server(), key);
-  private final Shard home = node.shard(node.placement(key).shard());
-  private final Shard other = node.shard(home.name().equals("s1") ? "s2" : "s1");
+  private final TestShop shop = TestShop.open(node().server(), key);
+  private final Shard home = node().shard(node().placement(key).shard());
+  private final Shard other = node().shard(home.name().equals("s1") ? "s2" : "s1");
   private final AdjustableTime time = new AdjustableTime();
   private final List<String> visits = new ArrayList<>();
   private final List<ChangeListener> listeners = new ArrayList<>();
   private final ShardRouter shards =
-      new ShardRouter(List.of(controlled(node.shard("main")), controlled(home)));
+      new ShardRouter(List.of(controlled(node().shard("main")), controlled(home)));
   private final EventWatcher<Boolean> watcher =
       EventWatcher.onShardLeaders(
           "test", shards, time, Triggers.of(EventDetailsStore.KIND).withOrders(), this::visit);
@@ -66,6 +66,11 @@ class EventWatcherTest {
   @BeforeAll
   static void start() throws IOException {
     node = new MovingNode(directory);
+  }
+
+  /** NullAway does not know that the node starts before the fields are initialised. */
+  private static MovingNode node() {
+    return node;
   }
 
   @BeforeEach
