@@ -125,6 +125,16 @@ class AdmissionQueueTest {
   }
 
   @Test
+  void shouldRejectAPurchaseLikeANewHoldToken() throws IOException {
+    takeAllPlaces();
+    Caller caller = caller();
+
+    caller.ask("POST /v1/events/show/purchases");
+
+    assertThat(caller.answer()).isEqualTo("503 later");
+  }
+
+  @Test
   void shouldRejectWithTheSameProblemAsAdmissionControl() {
     HttpRequest request = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.POST, "/");
     request.headers().set("x-request-id", "mine-1");

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Buys again and again, in all the ways that a crowd does. For one thread. */
 final class ScratchBuyer {
   private static final List<String> NAMES =
-      List.of("Mary Jones", "Renée Müller", "Łukasz Nowak", "Tom Lee");
+      List.of("Test Buyer", "Testkäuferin", "Kupujący Testowy", "Guest");
   private static final List<String> READS =
       List.of("/objects", "/sale", "/prices", "/show", "/checkout", "/payment-ways");
 
