@@ -8,6 +8,7 @@ import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.RequestMessage;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
@@ -69,7 +70,8 @@ class CommandCodecTest {
                       .as(kind.getSimpleName())
                       .isEqualTo(
                           kind == Command.HoldObjects.class
-                              || kind == Command.HoldBestAvailable.class);
+                              || kind == Command.HoldBestAvailable.class
+                              || kind == OrderCommand.StartPurchase.class);
                 }));
   }
 

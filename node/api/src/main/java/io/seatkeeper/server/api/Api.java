@@ -53,7 +53,8 @@ public final class Api implements AutoCloseable {
     this.context = context;
     this.keys = keys;
     features = new FeatureGraph(context, keys, condition, fileSettings, handover);
-    throttle = new RushThrottle(context.shards(), context.metrics(), context.background());
+    throttle =
+        new RushThrottle(context.shards(), context.metrics(), context.background(), context.time());
     context.readModel().start(context.scheduler(), context.metrics());
     replicator().awaitFirstCopy();
     // It serves the stored certificate, and orders none in quarantine.

@@ -47,7 +47,7 @@ final class OversellMutants {
             3,
             List.of(
                 new Edit(
-                    "engine/BestAvailable.java",
+                    "bestavailable/BestAvailable.java",
                     "(cost == cleanCost && start < cleanStart)",
                     "(cost == cleanCost && Math.random() < 0.5)"))),
         new EngineMutant(

@@ -4,7 +4,7 @@ import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.ChangeListener;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.exchange.EventLoopMailbox;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.route.RouteTrait;
@@ -16,10 +16,13 @@ import java.util.concurrent.TimeUnit;
 public final class RushThrottle implements AutoCloseable {
 
   private final Shard.Subscription subscription;
+  private final TimeSource time;
   private final BackgroundBudget budget;
   private final BackgroundBudget.Share reports;
 
-  public RushThrottle(ShardRouter shards, MetricRegistry metrics, BackgroundBudget budget) {
+  public RushThrottle(
+      ShardRouter shards, MetricRegistry metrics, BackgroundBudget budget, TimeSource time) {
+    this.time = time;
     this.budget = budget;
     subscription = shards.subscribe(_ -> new LoadListener(budget));
     reports = budget.newShare("report");
@@ -31,10 +34,10 @@ public final class RushThrottle implements AutoCloseable {
     if (route.beginsPurchase()) {
       return route.withEndpoint(
           exchange -> {
-            long sinceNanos = EventLoopMailbox.nanos() - exchange.progress().queuedNanos();
+            long sinceNanos = time.nanos() - exchange.progress().queuedNanos();
             exchange.interceptResponse(
                 response -> {
-                  budget.recordWait(1, EventLoopMailbox.nanos() - sinceNanos);
+                  budget.recordWait(1, time.nanos() - sinceNanos);
                   exchange.respond(response);
                 });
             route.endpoint().handle(exchange);
