@@ -11,7 +11,8 @@
 
 /** @type {Record<State, {shows: Part[], may: Step[], next: State[]}>} */
 export const STATES = {
-  looking: { shows: ['house', 'prices'], may: ['hold'], next: ['choosing', 'holding'] },
+  // A retried purchase brings its places and its order at once.
+  looking: { shows: ['house', 'prices'], may: ['hold'], next: ['choosing', 'holding', 'paying'] },
   choosing: { shows: ['house', 'prices', 'basket'], may: ['hold', 'checkOut', 'pay'], next: ['looking', 'holding', 'paying', 'paid'] },
   holding: { shows: ['prices', 'basket'], may: ['hold', 'checkOut', 'pay'], next: ['looking', 'choosing', 'paying', 'paid'] },
   paying: { shows: ['payment'], may: ['pay', 'giveUp'], next: ['looking', 'choosing', 'holding', 'waiting', 'paid', 'tooLate'] },
