@@ -3,10 +3,10 @@ package io.seatkeeper.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;
+import io.seatkeeper.server.scheduling.Backoff;
 import io.seatkeeper.testsupport.Until;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.scheduling.Backoff;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -2,6 +2,7 @@ package io.seatkeeper.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.scheduling.Backoff;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.util.List;

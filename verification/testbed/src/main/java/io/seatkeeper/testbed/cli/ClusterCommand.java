@@ -1,10 +1,10 @@
 package io.seatkeeper.testbed.cli;
 
-import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.scheduling.Backoff;
 import io.seatkeeper.testbed.cluster.AlertReceiver;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.ClusterStatusFormatter;

@@ -2,11 +2,11 @@ package io.seatkeeper.testbed.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramClasspath;
+import io.seatkeeper.server.scheduling.Backoff;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

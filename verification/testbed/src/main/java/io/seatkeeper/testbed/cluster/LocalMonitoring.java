@@ -1,12 +1,12 @@
 package io.seatkeeper.testbed.cluster;
 
 import io.seatkeeper.replication.peer.FreePort;
-import io.seatkeeper.server.cli.Backoff;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;
+import io.seatkeeper.server.scheduling.Backoff;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

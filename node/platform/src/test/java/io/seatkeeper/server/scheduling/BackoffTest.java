@@ -1,4 +1,4 @@
-package io.seatkeeper.server.cli;
+package io.seatkeeper.server.scheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

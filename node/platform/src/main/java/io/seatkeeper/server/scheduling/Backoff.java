@@ -1,4 +1,4 @@
-package io.seatkeeper.server.cli;
+package io.seatkeeper.server.scheduling;
 
 /**
  * The delay before a restart: {@code firstMillis}, doubled for each consecutive run shorter than
@@ -17,7 +17,7 @@ public record Backoff(long firstMillis, long maxMillis, long stableMillis) {
   }
 
   /** Whether a run was long enough to reset the backoff. */
-  boolean isStableRun(long ranMillis) {
+  public boolean isStableRun(long ranMillis) {
     return ranMillis >= stableMillis;
   }
 
@@ -26,7 +26,7 @@ public record Backoff(long firstMillis, long maxMillis, long stableMillis) {
    *
    * @param shortRuns how many runs in a row were too short, the last one included; 0 for none
    */
-  long pauseMillis(int shortRuns) {
+  public long pauseMillis(int shortRuns) {
     int doublings = Math.clamp(shortRuns - 1, 0, MAX_DOUBLINGS);
     return Math.min(maxMillis, firstMillis << doublings);
   }
