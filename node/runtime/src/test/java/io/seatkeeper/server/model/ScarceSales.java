@@ -28,8 +28,42 @@ final class ScarceSales {
   static void purchase(Run run) {
     pickPlaces(run)
         .ifPresent(
-            cart ->
-                order(run, cart, "OBJECT_NOT_FREE|AREA_FULL|TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)"));
+            cart -> {
+              if (run.random.nextInt(3) == 0) {
+                purchaseBest(run, cart);
+              } else {
+                order(run, cart, "OBJECT_NOT_FREE|AREA_FULL|TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)");
+              }
+            });
+  }
+
+  /** Leaves the choice of as many places to the node. */
+  private static void purchaseBest(Run run, Cart cart) {
+    Event event = cart.event();
+    int count = cart.labels().size();
+    JsonObject best =
+        JsonObject.of("count", count, "categories", List.of("2"), "fallbacks", List.of("area"));
+    run.changeUnless(
+            "NO_BEST_AVAILABLE|TICKET_TYPE_(SOLD_OUT|NOT_ON_SALE)",
+            event.workspace.browser(),
+            Sales.PURCHASE,
+            JsonObject.of(
+                "bestAvailable",
+                best,
+                "ticketType",
+                items(run, cart).getFirst().getString("ticketType")),
+            event.key)
+        .ifPresent(
+            started -> {
+              JsonObject shown = started.getJsonObject("order");
+              List<Ticket> tickets = tickets(run, event, shown, false);
+              Fault.require(
+                  "a purchase has the requested number and category of places",
+                  tickets.size() == count
+                      && tickets.stream().allMatch(each -> Fixture.SCARCE.contains(each.label())),
+                  shown);
+              Sales.opened(run, shown, started.getString("holdToken"), tickets);
+            });
   }
 
   /** A cart without a token. */
