@@ -18,6 +18,7 @@ import io.seatkeeper.server.live.EncodedSeatMapCache.CachedMap;
 import io.seatkeeper.server.live.EventUnknownException;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.TooManyWatchersException;
+import io.seatkeeper.server.network.Gzip;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
@@ -68,7 +69,7 @@ public final class LiveEndpoints {
   private void serveSeatMap(Exchange exchange) {
     String ifNoneMatch = exchange.header(HttpHeaders.IF_NONE_MATCH);
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    boolean gzip = accepted != null && accepted.contains("gzip");
+    boolean gzip = Gzip.isAccepted(accepted);
     var _ =
         readSeatMap(exchange)
             .thenApplyAsync(

@@ -73,7 +73,7 @@ public final class OverviewFeature extends ApiFeature {
     byte[] body = json.appendString("}").getBytes();
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
     // A phone waits for this before it shows the first button.
-    return accepted != null && accepted.contains("gzip")
+    return Gzip.isAccepted(accepted)
         ? ApiResponse.json(200, Gzip.compress(body)).withHeader("content-encoding", "gzip")
         : ApiResponse.json(200, body);
   }

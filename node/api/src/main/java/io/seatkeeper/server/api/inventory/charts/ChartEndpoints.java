@@ -43,6 +43,7 @@ import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.network.Gzip;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -375,7 +376,7 @@ public final class ChartEndpoints {
     VenueJsonCache.Document document = cache.get(metadata);
     String known = exchange.header(HttpHeaders.IF_NONE_MATCH);
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    boolean gzip = accepted != null && accepted.contains("gzip");
+    boolean gzip = Gzip.isAccepted(accepted);
     ApiResponse response;
     if (known != null && known.contains(document.tag())) {
       response = ApiResponse.empty(304);

@@ -23,6 +23,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.ReceivedBody;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.network.Gzip;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.Content;
@@ -131,7 +132,7 @@ public final class DrawingEndpoints {
       throws IOException {
     byte[] packed = document.bytes().toArray();
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    if (accepted != null && accepted.contains("gzip")) {
+    if (Gzip.isAccepted(accepted)) {
       return ApiResponse.json(200, packed).withHeader("content-encoding", "gzip");
     }
     try (InputStream plain = new GZIPInputStream(new ByteArrayInputStream(packed))) {

@@ -13,7 +13,7 @@ public final class CompressedResponse {
 
   public static ApiResponse of(Exchange exchange, byte[] json) {
     String accepted = exchange.header(HttpHeaders.ACCEPT_ENCODING);
-    if (json.length < MIN_BYTES || accepted == null || !accepted.contains("gzip")) {
+    if (json.length < MIN_BYTES || !Gzip.isAccepted(accepted)) {
       return ApiResponse.json(200, json);
     }
     return ApiResponse.json(200, Gzip.compress(json)).withHeader("content-encoding", "gzip");

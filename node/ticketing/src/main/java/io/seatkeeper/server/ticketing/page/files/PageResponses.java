@@ -63,7 +63,7 @@ public final class PageResponses {
         .response()
         .putHeader(HttpHeaders.VARY, (others == null ? "" : others + ", ") + "accept-encoding");
     String accepted = request.getHeader(HttpHeaders.ACCEPT_ENCODING);
-    boolean compressed = accepted != null && accepted.contains("gzip");
+    boolean compressed = Gzip.isAccepted(accepted);
     if (compressed) {
       request.response().putHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
     }
