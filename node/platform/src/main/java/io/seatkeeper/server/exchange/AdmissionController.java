@@ -16,10 +16,12 @@ final class AdmissionController {
   private static final int UNAVAILABLE = 503;
 
   private final FixedRateAdmission fixedRate;
+  private final Runnable onOverload;
   private final @Nullable AdaptiveAdmission adaptive;
   private final MetricRegistry metricRegistry;
 
-  AdmissionController(Rate limit, MetricRegistry metricRegistry) {
+  AdmissionController(Rate limit, MetricRegistry metricRegistry, Runnable onOverload) {
+    this.onOverload = onOverload;
     this.fixedRate = new FixedRateAdmission(limit);
     this.adaptive = AdaptiveAdmission.createUnlessFixedRate(limit);
     this.metricRegistry = metricRegistry;
@@ -81,6 +83,9 @@ final class AdmissionController {
   private ProblemException recordRejection(Exchange exchange, ProblemException toWait) {
     exchange.progress().markAdmissionDenied();
     metricRegistry.recordThrottled(exchange.paramOr("event", ""));
+    if (adaptive != null) {
+      onOverload.run();
+    }
     return toWait;
   }
 
@@ -93,6 +98,7 @@ final class AdmissionController {
         (route, nanos) -> {
           metricRegistry.recordResponse(route, "POST", UNAVAILABLE, nanos);
           metricRegistry.recordThrottled("");
+          onOverload.run();
         });
   }
 

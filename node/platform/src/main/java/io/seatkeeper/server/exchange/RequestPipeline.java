@@ -26,6 +26,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -66,6 +67,7 @@ public final class RequestPipeline implements RequestListener {
   private final AdmissionController admissionController;
   private final Tracing tracing;
   private final TroubledRequests troubled;
+  private final LongAdder writes = new LongAdder();
   private volatile boolean draining;
 
   /**
@@ -86,7 +88,8 @@ public final class RequestPipeline implements RequestListener {
       TroubledRequests troubled,
       Supplier<String> pages,
       @Nullable Handler<HttpServerRequest> otherPaths,
-      TimeSource time) {
+      TimeSource time,
+      Runnable onOverload) {
     this.time = time;
     this.table = table;
     this.keys = keys;
@@ -108,7 +111,8 @@ public final class RequestPipeline implements RequestListener {
     metricRegistry.gauge("http.in.progress", "Requests in progress", inProgress::used);
     metricRegistry.gauge("http.joining", "Queue join requests in progress", joining::used);
     metricRegistry.gauge("http.blocking", "Requests on virtual threads", blocking::used);
-    this.admissionController = new AdmissionController(limits.admission(), metricRegistry);
+    this.admissionController =
+        new AdmissionController(limits.admission(), metricRegistry, onOverload);
     metricRegistry.rejectionCounter("rate-limit", rateLimiter::rejections);
     metricRegistry.rejectionCounter("requests-in-progress", inProgress::rejections);
     metricRegistry.rejectionCounter("joins-waiting", joining::rejections);
@@ -145,7 +149,15 @@ public final class RequestPipeline implements RequestListener {
     writer.rejectMalformed(request);
   }
 
+  /** The POST requests so far, whatever their outcome. */
+  public long writeCount() {
+    return writes.sum();
+  }
+
   private void acceptRequest(Exchange exchange) {
+    if (exchange.request().method().equals(HttpMethod.POST)) {
+      writes.increment();
+    }
     if (isMonitoringPath(exchange.request().path())) {
       inProgress.forceAcquire(1);
     } else if (!inProgress.tryAcquire(1)) {

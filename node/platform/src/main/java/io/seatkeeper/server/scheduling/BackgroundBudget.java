@@ -74,6 +74,11 @@ public final class BackgroundBudget {
     recordLoad(0, buyers * Math.clamp(nanos, 0, window.toNanos()));
   }
 
+  /** Counts a buyer who was told to retry, and so waits for longer than the window. */
+  public void recordRejection() {
+    recordWait(1, window.toNanos());
+  }
+
   private synchronized void recordLoad(int changes, long waitedNanos) {
     long nowNanos = time.nanos();
     if (nowNanos - windowNanos > window.toNanos()) {

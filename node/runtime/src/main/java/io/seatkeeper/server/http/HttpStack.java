@@ -143,7 +143,8 @@ final class HttpStack implements AutoCloseable {
             new TroubledRequests(config.telemetry().slowRequestMillis()),
             context.mail()::pagesUrl,
             pageHandler(config, router.wrapPages(page, new ResponseWriter(config.origins()))),
-            time);
+            time,
+            context.background()::recordRejection);
     this.ports = TlsPorts.open(config, metricRegistry);
     this.listeners =
         Listeners.open(
@@ -184,6 +185,10 @@ final class HttpStack implements AutoCloseable {
 
   void attachWarmUp(WarmUpControl control) {
     warmUp.attach(control);
+  }
+
+  long writeCount() {
+    return pipeline.writeCount();
   }
 
   boolean hasAcmeHost() {

@@ -270,6 +270,10 @@ public final class SeatkeeperServer implements AutoCloseable {
     return config;
   }
 
+  public long writeCount() {
+    return http.writeCount();
+  }
+
   public boolean sendsMail() {
     return mail.isEnabled();
   }

@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** Follows the real shards' changes: when sales open, and whether buyers are active. */
 final class SaleActivity implements AutoCloseable {
@@ -24,6 +25,7 @@ final class SaleActivity implements AutoCloseable {
   static final Duration SALE_DURATION = Duration.ofHours(2);
 
   private final Set<Shard> staleShards = ConcurrentHashMap.newKeySet();
+  private final LongSupplier writeRequests;
   private final Set<EventId> staleEvents = ConcurrentHashMap.newKeySet();
   private final AtomicLong sales = new AtomicLong();
   private final Map<EventId, List<Long>> openingsByEvent = new HashMap<>();
@@ -35,11 +37,12 @@ final class SaleActivity implements AutoCloseable {
   /**
    * @param sinceOpeningMillis {@link Long#MAX_VALUE} for none
    * @param untilOpeningMillis {@link Long#MAX_VALUE} for none
-   * @param buyerActions changes whenever somebody holds or books places, or joins a queue
+   * @param buyerActions counts this node's write requests, and all nodes' sales and queue entries
    */
   record Sample(long sinceOpeningMillis, long untilOpeningMillis, long buyerActions) {}
 
-  SaleActivity(ShardRouter shards) {
+  SaleActivity(ShardRouter shards, LongSupplier writeRequests) {
+    this.writeRequests = writeRequests;
     this.subscription = shards.subscribe(this::listenerFor);
   }
 
@@ -100,7 +103,7 @@ final class SaleActivity implements AutoCloseable {
     return new Sample(
         last == null ? Long.MAX_VALUE : nowMillis - last,
         next == null ? Long.MAX_VALUE : next - nowMillis,
-        sales.get() + joins);
+        sales.get() + joins + writeRequests.getAsLong());
   }
 
   private void reread(EventId event) {

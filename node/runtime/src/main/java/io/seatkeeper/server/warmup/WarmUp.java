@@ -4,6 +4,7 @@ import io.seatkeeper.server.api.admin.cluster.SaleOpenings;
 import io.seatkeeper.server.api.admin.cluster.WarmUpControl;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -18,6 +19,9 @@ final class WarmUp implements WarmUpControl {
   /** The optimising compiler waits for up to 15,000 calls of a method. */
   static final int MIN_PURCHASES = 30_000;
 
+  /** With fewer at the time limit, the optimising compiler has not seen a purchase's methods. */
+  private static final int MIN_USEFUL_PURCHASES = 5_000;
+
   /** The limit for all rounds together, without pauses. */
   static final Duration MAX_DURATION = Duration.ofMinutes(10);
 
@@ -27,7 +31,13 @@ final class WarmUp implements WarmUpControl {
   /** Compilation has settled when it takes less than this share of a round's duration. */
   private static final double SETTLED_SHARE = 0.1;
 
-  private static final Duration PAUSE_PER_BUYER = Duration.ofMillis(500);
+  /** Fewer actions a second are hardly delayed by a warm-up, and would never replace it. */
+  private static final int CROWD_RATE = 20;
+
+  /** So many actions above that rate are a crowd. */
+  static final int CROWD_BURST = 20;
+
+  private static final Duration PAUSE_AFTER_CROWD = Duration.ofMillis(500);
 
   /** A longer pause means that a sale is running, which needs the scratch cluster's memory. */
   private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
@@ -49,7 +59,8 @@ final class WarmUp implements WarmUpControl {
   private volatile State state;
   private long nowNanos;
   private long buyerActions;
-  private long buyerNanos;
+  private double excessActions;
+  private long crowdNanos;
   private long unpausedNanos;
   private long requestedUntilNanos;
   private long endedNanos;
@@ -70,7 +81,7 @@ final class WarmUp implements WarmUpControl {
     this.nanoTime = nanoTime;
     this.startedNanos = nanoTime.getAsLong();
     this.nowNanos = startedNanos;
-    this.buyerNanos = startedNanos;
+    this.crowdNanos = startedNanos;
     this.requestedUntilNanos = startedNanos;
     this.state = automatic ? State.IDLE : State.OFF;
   }
@@ -106,10 +117,7 @@ final class WarmUp implements WarmUpControl {
   synchronized void tick(SaleActivity.Sample sale, BooleanSupplier nodeReady) {
     long elapsedNanos = nanoTime.getAsLong() - nowNanos;
     nowNanos += elapsedNanos;
-    if (sale.buyerActions() != buyerActions) {
-      buyerActions = sale.buyerActions();
-      buyerNanos = nowNanos;
-    }
+    detectCrowd(sale.buyerActions(), elapsedNanos);
     if (cancelled || keepsResult(sale)) {
       return;
     }
@@ -123,13 +131,13 @@ final class WarmUp implements WarmUpControl {
           attempt.round,
           elapsedNanos,
           allowed,
-          !hasPassed(PAUSE_PER_BUYER, buyerNanos) || !nodeReady.getAsBoolean());
+          !hasPassed(PAUSE_AFTER_CROWD, crowdNanos) || !nodeReady.getAsBoolean());
     } else if (!due) {
       if (attempt != null) {
         LOG.info("Warm-up stopped: it is no longer due");
       }
       end(automatic ? State.IDLE : State.OFF);
-    } else if (allowed && hasPassed(QUIET_BEFORE_ROUND, buyerNanos) && nodeReady.getAsBoolean()) {
+    } else if (allowed && hasPassed(QUIET_BEFORE_ROUND, crowdNanos) && nodeReady.getAsBoolean()) {
       if (attempt == null) {
         attempt = new Attempt(planner.get());
         LOG.info("Warm-up started");
@@ -137,6 +145,16 @@ final class WarmUp implements WarmUpControl {
       attempt.startRound();
     } else {
       state = State.WAITING;
+    }
+  }
+
+  /** A leaky bucket. */
+  private void detectCrowd(long actions, long elapsedNanos) {
+    double leaked = (double) CROWD_RATE * elapsedNanos / TimeUnit.SECONDS.toNanos(1);
+    excessActions = Math.clamp(excessActions + (actions - buyerActions) - leaked, 0, CROWD_BURST);
+    buyerActions = actions;
+    if (excessActions >= CROWD_BURST) {
+      crowdNanos = nowNanos;
     }
   }
 
@@ -229,10 +247,10 @@ final class WarmUp implements WarmUpControl {
               && !cutShort
               && purchases >= MIN_PURCHASES
               && compiling < SETTLED_SHARE * millis;
-      if (failures == MAX_FAILURES || (isOutOfTime() && purchases == 0)) {
+      if (failures == MAX_FAILURES || (isOutOfTime() && purchases < MIN_USEFUL_PURCHASES)) {
         LOG.warn(
             "Warm-up failed, so a sale will start more slowly: {}",
-            Objects.requireNonNullElse(failure, "no purchase succeeded"));
+            Objects.requireNonNullElse(failure, "only " + purchases + " purchases succeeded"));
         end(State.FAILED);
       } else if (settled || isOutOfTime()) {
         LOG.info(

@@ -37,7 +37,7 @@ public final class WarmUpTask implements AutoCloseable {
   private WarmUpTask(SeatkeeperServer server, Path folder, boolean automatic) {
     Scheduler scheduler = server.node().scheduler();
     this.time = scheduler.time();
-    this.activity = new SaleActivity(server.node().router());
+    this.activity = new SaleActivity(server.node().router(), server::writeCount);
     this.warmUp =
         new WarmUp(
             automatic, () -> plan(server, folder), WarmUpTask::compilationMillis, time::nanos);

@@ -12,6 +12,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -75,6 +77,26 @@ class RushThrottleTest {
             }
             return metric(server, THROTTLED) == 1;
           });
+    }
+  }
+
+  @Test
+  void shouldThrottleWhileACrowdAsksForATakenSeat(@TempDir Path directory) {
+    try (TestServer server = TestServer.start(directory);
+        ExecutorService crowd = Executors.newVirtualThreadPerTaskExecutor()) {
+      TestShop shop = TestShop.open(server, "gala");
+      shop.order("Stalls-A-1");
+      String seat = "{\"items\":[{\"label\":\"Stalls-A-1\"}]}";
+      for (int buyer = 0; buyer < 200; buyer++) {
+        crowd.execute(
+            () -> {
+              while (!crowd.isShutdown()) {
+                server.post(shop.path("/purchases"), seat);
+              }
+            });
+      }
+
+      Until.holds("the node throttles", () -> metric(server, THROTTLED) == 1);
     }
   }
 

@@ -44,7 +44,7 @@ class SaleActivityTest {
             "/sale/schedule",
             "{'onSaleAt':'%2$s','presales':[{'channel':'','code':'FANS','from':'%1$s','until':'%2$s'}]}"
                 .formatted(start.plusMillis(HOUR), start.plusMillis(4 * HOUR))));
-    try (SaleActivity activity = new SaleActivity(server.router())) {
+    try (SaleActivity activity = new SaleActivity(server.router(), () -> 0)) {
       assertThat(activity.sample(now).untilOpeningMillis()).isEqualTo(HOUR);
       assertThat(activity.sample(now + HOUR).untilOpeningMillis()).isEqualTo(2 * HOUR);
       assertThat(activity.sample(now + 5 * HOUR).sinceOpeningMillis()).isEqualTo(HOUR);
@@ -60,7 +60,7 @@ class SaleActivityTest {
   @Test
   void shouldNoticeAHold() {
     TestShop shop = TestShop.open(server, "show");
-    try (SaleActivity activity = new SaleActivity(server.router())) {
+    try (SaleActivity activity = new SaleActivity(server.router(), () -> 0)) {
       shop.holdToken("Stalls-A-1");
       Until.holds("the hold is counted", () -> activity.sample(0).buyerActions() == 1);
     }
@@ -70,12 +70,23 @@ class SaleActivityTest {
   void shouldNoticeSomebodyJoiningAQueue() {
     TestLine line = TestLine.draft(server, "queue", "");
     line.opensIn(HOUR / 2);
-    try (SaleActivity activity = new SaleActivity(server.router())) {
+    try (SaleActivity activity = new SaleActivity(server.router(), () -> 0)) {
       long before = activity.sample(server.time().millis()).buyerActions();
       succeeded(line.join().place());
       assertThat(activity.sample(server.time().millis()).buyerActions()).isGreaterThan(before);
     } finally {
       line.turn("closed");
+    }
+  }
+
+  @Test
+  void shouldNoticeARequestThatFails() {
+    try (SaleActivity activity = new SaleActivity(server.router(), server.server()::writeCount)) {
+      long before = activity.sample(0).buyerActions();
+
+      assertThat(server.post("/v1/events/first/purchases", "{}").status()).isEqualTo(400);
+
+      assertThat(activity.sample(0).buyerActions()).isEqualTo(before + 1);
     }
   }
 }

@@ -23,6 +23,7 @@ class WarmUpTest {
   private static final class FakeRound implements Round {
     boolean paused;
     boolean over;
+    int purchases = WarmUp.MIN_PURCHASES / 2;
     @Nullable String failure;
 
     @Override
@@ -42,7 +43,7 @@ class WarmUpTest {
 
     @Override
     public int purchases() {
-      return WarmUp.MIN_PURCHASES / 2;
+      return purchases;
     }
 
     @Override
@@ -121,9 +122,9 @@ class WarmUpTest {
   }
 
   @Test
-  void shouldOnlyPauseForAStrayBuyer() {
+  void shouldOnlyPauseForABurstOfBuyers() {
     passSeconds(5);
-    buyers++;
+    buyers += 2 * WarmUp.CROWD_BURST;
     tick();
     assertThat(rounds.getFirst().paused).isTrue();
     passSeconds(1);
@@ -133,7 +134,7 @@ class WarmUpTest {
   @Test
   void shouldRemoveItsClusterWhileBuyersKeepComing() {
     passSeconds(5);
-    for (; buyers < 100; buyers++) {
+    for (; buyers < 1_000; buyers += 10) {
       tick();
     }
     assertThat(rounds).singleElement().matches(round -> round.over);
@@ -194,5 +195,24 @@ class WarmUpTest {
     warmUp.cancel();
     passSeconds(5);
     assertThat(rounds).singleElement().matches(round -> round.over);
+  }
+
+  @Test
+  void shouldKeepRunningDuringATrickleOfSales() {
+    for (; buyers < 1_000; buyers += 4) {
+      tick();
+    }
+
+    assertThat(rounds).singleElement().matches(round -> !round.paused && !round.over);
+  }
+
+  @Test
+  void shouldNotReportReadyAfterAHandfulOfPurchases() {
+    passSeconds(5);
+    rounds.getFirst().purchases = 100;
+
+    passSeconds(WarmUp.MAX_DURATION.toSeconds());
+
+    assertThat(warmUp.state()).isEqualTo(State.FAILED);
   }
 }
