@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.server.api.shop.changes.WebhookStore;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import java.util.EnumSet;
@@ -27,6 +28,7 @@ public record ClusterShape(ServerConfig real, int members, int shards, Set<Trait
     HTTPS,
     GATEWAY_PORT,
     MAIL,
+    WEBHOOKS,
     RATE_LIMITS
   }
 
@@ -50,6 +52,17 @@ public record ClusterShape(ServerConfig real, int members, int shards, Set<Trait
       case HTTPS -> server.servesHttps();
       case GATEWAY_PORT -> server.node().cluster().isPresent() && server.config().gatewayPort() > 0;
       case MAIL -> server.sendsMail();
+      case WEBHOOKS ->
+          server
+              .node()
+              .shard()
+              .read(
+                  view ->
+                      view.workspaces().stream()
+                          .anyMatch(
+                              each ->
+                                  !view.documents(each.workspace(), WebhookStore.WEBHOOKS.prefix())
+                                      .isEmpty()));
       case RATE_LIMITS ->
           server.node().shard().read(ShardView::workspaces).stream()
               .anyMatch(workspace -> workspace.mode() == Mode.LIVE);

@@ -76,6 +76,10 @@ final class ScratchClient {
     if (ThreadLocalRandom.current().nextBoolean()) {
       Collections.addAll(headers, "accept-encoding", "gzip");
     }
+    if (path.startsWith("/health") && connection instanceof ScratchConnection.Http1) {
+      // As a load balancer's check does.
+      Collections.addAll(headers, "connection", "close");
+    }
     var _ = requireExpected(path, send("GET", path, headers, ""));
   }
 

@@ -7,6 +7,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.PrivateFolder;
 import io.seatkeeper.replication.thread.Threads;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
 import io.seatkeeper.replication.tls.TlsFiles;
@@ -63,7 +64,8 @@ final class ScratchCluster implements AutoCloseable {
   private final List<SeatkeeperServer> servers = new ArrayList<>();
   private final List<Supplier<ScratchConnection>> entrances = new ArrayList<>();
   private final Set<Integer> ports = new HashSet<>();
-  private @Nullable MailSink mail;
+  private @Nullable DeliverySink mail;
+  private @Nullable DeliverySink webhooks;
   private @Nullable TlsFiles certificate;
   private @Nullable SSLContext tls;
   private @Nullable HttpClient browser;
@@ -80,7 +82,10 @@ final class ScratchCluster implements AutoCloseable {
     DurableFiles.deleteTree(folder);
     PrivateFolder.createForOwner(folder);
 
-    mail = shape.has(Trait.MAIL) ? new MailSink(shape.real().node().time()) : null;
+    TimeSource time = shape.real().node().time();
+    mail = shape.has(Trait.MAIL) ? new DeliverySink(DeliverySink.Protocol.SMTP, time) : null;
+    webhooks =
+        shape.has(Trait.WEBHOOKS) ? new DeliverySink(DeliverySink.Protocol.HTTP, time) : null;
     if (shape.has(Trait.PEER_TLS) || shape.has(Trait.HTTPS)) {
       certificate = SelfSignedCertificate.write(folder, ServerConfig.HOST);
       tls = SSLContext.getInstance("TLS");
@@ -145,9 +150,10 @@ final class ScratchCluster implements AutoCloseable {
                 (stop, _) -> onFailure.accept(stop.line()),
                 gatewayPort,
                 https,
-                mail == null ? null : mail.settings()),
+                mail == null ? null : mail.mailSettings()),
             PaymentSettings.builtIn(node.time()),
-            new IntegrationFileSettings("", AcmeSettings.OFF, WebhookUrlPolicy.PUBLIC));
+            new IntegrationFileSettings(
+                "", AcmeSettings.OFF, WebhookUrlPolicy.allowingHosts(List.of(ServerConfig.HOST))));
     servers.add(server);
     server.restrictPages(pageCookie);
     entrances.add(() -> new ScratchConnection.Http1(SocketFactory.getDefault(), server.port()));
@@ -196,6 +202,10 @@ final class ScratchCluster implements AutoCloseable {
     return Objects.requireNonNull(servers.getFirst().freshKeys());
   }
 
+  @Nullable String webhookUrl() {
+    return webhooks == null ? null : webhooks.url();
+  }
+
   String pageCookie() {
     return pageCookie;
   }
@@ -223,6 +233,9 @@ final class ScratchCluster implements AutoCloseable {
         .forEach(Threads::join);
     if (mail != null) {
       mail.close();
+    }
+    if (webhooks != null) {
+      webhooks.close();
     }
     DurableFiles.deleteTree(folder);
   }

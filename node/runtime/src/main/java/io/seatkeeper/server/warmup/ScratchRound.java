@@ -26,6 +26,7 @@ public final class ScratchRound implements Round {
   private static final Duration WAVE = Duration.ofMillis(500);
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final int MAX_ERRORS = 200;
+  private static final int SCRAPE_EVERY = 4;
 
   private final TimeSource time;
   private final int visits;
@@ -111,6 +112,10 @@ public final class ScratchRound implements Round {
     try {
       ScratchClient organiser = newClient(cluster);
       ScratchEvents.create(organiser, visits, time.instant());
+      String url = cluster.webhookUrl();
+      if (url != null) {
+        organiser.write("PUT", "/v1/webhooks/shop", "{'url':'" + url + "','types':['order.paid']}");
+      }
       threads.add(newThread("warm-up-watcher").start(() -> watch(organiser)));
       // Not virtual threads, which would queue with the real node's requests.
       for (int rank = 0; rank < WAVES.getFirst(); rank++) {
@@ -156,12 +161,16 @@ public final class ScratchRound implements Round {
     }
   }
 
-  /** Follows the live feed of the event that is being sold. */
+  /** Follows the live feed of the event that is being sold, and scrapes the metrics. */
   private void watch(ScratchClient client) {
     try {
-      while (!stopped) {
-        client.actAs(false, true, false);
+      for (int turn = 0; !stopped; turn++) {
         try {
+          client.actAs(true, false, false);
+          if (turn % SCRAPE_EVERY == 0) {
+            client.get("/metrics");
+          }
+          client.actAs(false, true, false);
           client.get(ScratchEvents.path(currentEvent()) + "/changes");
         } catch (IOException e) {
           recordError(e);

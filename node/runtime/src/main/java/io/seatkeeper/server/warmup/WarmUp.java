@@ -28,8 +28,11 @@ final class WarmUp implements WarmUpControl {
   /** Other work and the code cache's eviction undo a warm-up over time. */
   static final Duration VALIDITY = Duration.ofDays(1);
 
-  /** Compilation has settled when it takes less than this share of a round's duration. */
-  private static final double SETTLED_SHARE = 0.1;
+  /**
+   * Compilation has settled when it takes less than this share of a round's duration. Starting each
+   * scratch cluster always causes some.
+   */
+  private static final double SETTLED_SHARE = 0.2;
 
   /** Fewer actions a second are hardly delayed by a warm-up, and would never replace it. */
   private static final int CROWD_RATE = 20;
