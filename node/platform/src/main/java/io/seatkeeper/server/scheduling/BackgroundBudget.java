@@ -160,6 +160,11 @@ public final class BackgroundBudget {
       }
     }
 
+    /** Charges work that cannot be timed, because it also waits for other machines. */
+    public void chargeEstimate(Duration cost) {
+      chargeSince(time.nanos() - cost.toNanos());
+    }
+
     /** Runs work in its turn, and charges its duration. */
     public <T> T runInTurn(Callable<T> work) throws Exception {
       awaitTurn();

@@ -61,6 +61,24 @@ class BackgroundBudgetTest {
   }
 
   @Test
+  void shouldRecogniseARushByRejectedBuyers() {
+    for (int buyer = 0; buyer < BackgroundBudget.RUSH_WAITING; buyer++) {
+      budget.recordRejection();
+    }
+
+    assertThat(mail.isLimited()).isTrue();
+  }
+
+  @Test
+  void shouldPauseAfterEstimatedWork() {
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    mail.chargeEstimate(Duration.ofSeconds(2));
+
+    assertThat(mail.isPaused()).isTrue();
+  }
+
+  @Test
   void shouldLimitThePauseAfterLongWork() {
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 

@@ -1,22 +1,30 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.replication.time.CoarseTimeouts;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs provider calls with a timeout. A call that times out or fails counts as unanswered. */
-record ProviderCalls(PaymentSettings settings) {
+record ProviderCalls(PaymentSettings settings, CoarseTimeouts timeouts) {
+  ProviderCalls(PaymentSettings settings) {
+    this(settings, new CoarseTimeouts());
+  }
+
   <T extends @Nullable Object> T call(Callable<T> call) throws InterruptedException {
     Duration bound = settings.providers().callTimeout(settings.answer());
     FutureTask<T> task = new FutureTask<>(call);
+    CompletableFuture<Boolean> over =
+        timeouts.orTimeout(new CompletableFuture<>(), bound.toMillis());
+    var _ = over.whenComplete((_, _) -> task.cancel(true));
     Thread.ofVirtual().name("payment-provider").start(task);
     try {
-      return task.get(bound.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException e) {
+      return task.get();
+    } catch (CancellationException e) {
       throw new UnansweredException("The provider took longer than " + bound + ".", e);
     } catch (ExecutionException e) {
       throw switch (e.getCause()) {
@@ -26,7 +34,7 @@ record ProviderCalls(PaymentSettings settings) {
             new UnansweredException("The provider call failed: " + e.getCause(), e);
       };
     } finally {
-      task.cancel(true);
+      over.complete(true);
     }
   }
 }

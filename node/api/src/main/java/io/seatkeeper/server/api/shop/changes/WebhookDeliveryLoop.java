@@ -33,6 +33,9 @@ final class WebhookDeliveryLoop {
   /** In Standard Webhooks, the receiver wants no more deliveries. */
   private static final int GONE = 410;
 
+  /** The processor time to sign and send one, which is more than reading its change takes. */
+  private static final Duration DELIVERY_COST = Duration.ofNanos(250_000);
+
   private final TimeSource time;
   private final WebhookStore store;
   private final ChangeFeed feed;
@@ -126,6 +129,7 @@ final class WebhookDeliveryLoop {
       return advanced && page.more();
     }
     List<Parcel> tried = sender.send(hook, parcels).orElse(null);
+    budget.chargeEstimate(DELIVERY_COST.multipliedBy(parcels.size()));
     if (tried == null) {
       return true;
     }

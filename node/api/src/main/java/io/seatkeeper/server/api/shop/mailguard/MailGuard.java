@@ -49,8 +49,8 @@ public final class MailGuard {
   /** A name for the caller's network; null for a caller who is exempt. */
   public @Nullable String networkOf(Exchange exchange) {
     Credential credential = exchange.credentialOrNull();
-    String key = RequestValidator.apiKeyOrNull(exchange.request());
-    if (credential == null && key != null) {
+    String key = credential == null ? RequestValidator.apiKeyOrNull(exchange.request()) : null;
+    if (key != null) {
       // Open routes check no key, and a test key must not lift the limits of live events.
       Credential shown = keys.lookUp(key);
       credential =

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.mails;
 
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -125,6 +126,9 @@ public final class NotificationService {
   }
 
   private Stream<Addition> dueMail(LoadedOrder found) {
+    if (found.order().state() == OrderState.OPEN) {
+      return Stream.empty();
+    }
     StoredBuyer kept = buyerOf(found);
     OrderNotificationRule.DueMail due =
         kept == null ? null : OrderNotificationRule.dueMail(found.order(), kept.buyer());

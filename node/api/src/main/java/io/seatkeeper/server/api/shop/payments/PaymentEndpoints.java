@@ -10,6 +10,7 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.CoarseTimeouts;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
@@ -43,7 +44,6 @@ import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +59,7 @@ public final class PaymentEndpoints {
   private final PayLaterBooker payLater;
   private final PaymentQueueStatus queueStatus;
   private final CheckoutGuard checkout;
+  private final CoarseTimeouts timeouts = new CoarseTimeouts();
 
   public PaymentEndpoints(
       OrderService orderService,
@@ -206,10 +207,8 @@ public final class PaymentEndpoints {
   /** A timeout ends only the wait; the payment continues. */
   private void awaitPayment(Exchange exchange, PendingPayment pending) {
     var _ =
-        pending
-            .result
-            .copy()
-            .orTimeout(pending.timeoutMillis, TimeUnit.MILLISECONDS)
+        timeouts
+            .orTimeout(pending.result.copy(), pending.timeoutMillis)
             .whenComplete((standing, failure) -> respond(exchange, pending, standing, failure));
   }
 
