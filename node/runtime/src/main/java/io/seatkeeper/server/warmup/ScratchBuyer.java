@@ -62,7 +62,7 @@ final class ScratchBuyer {
         client.write(
             "POST",
             event + "/purchases",
-            "{" + tokenField + (oneIn(3) ? bestAvailable() : items()) + "}");
+            "{" + tokenField + (oneIn(3) ? bestAvailable() : items(number)) + "}");
     return order.isOk() && pay(event, order, ",'buyer':{" + buyer(number) + "}");
   }
 
@@ -131,8 +131,8 @@ final class ScratchBuyer {
     return buy(event, tokenField(admission) + ",", number);
   }
 
-  private String items() {
-    if (oneIn(20)) {
+  private String items(int number) {
+    if (ScratchEvents.isInArena(number) && oneIn(10)) {
       return "'items':[{'label':'" + ScratchEvents.AREA + "','quantity':2}]";
     }
     String end = oneIn(3) ? "','ticketType':'child'}" : "'}";
@@ -141,6 +141,10 @@ final class ScratchBuyer {
 
   /** Now and then, somebody else has just taken them. */
   private List<String> seats() {
+    if (oneIn(50)) {
+      // Its number is 0, which is encoded differently.
+      return List.of(ScratchEvents.FIRST_SEAT);
+    }
     int count = partySize();
     int first = oneIn(20) ? Math.max(0, nextSeat.get() - count) : nextSeat.getAndAdd(count);
     List<String> labels = new ArrayList<>();

@@ -32,7 +32,7 @@ final class WarmUp implements WarmUpControl {
    * Compilation has settled when it takes less than this share of a round's duration. Starting each
    * scratch cluster always causes some.
    */
-  private static final double SETTLED_SHARE = 0.2;
+  private static final double SETTLED_SHARE = 0.25;
 
   /** Fewer actions a second are hardly delayed by a warm-up, and would never replace it. */
   private static final int CROWD_RATE = 20;
