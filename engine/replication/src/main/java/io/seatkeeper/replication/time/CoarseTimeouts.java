@@ -1,6 +1,6 @@
 package io.seatkeeper.replication.time;
 
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class CoarseTimeouts {
   private static final long SWEEP_MILLIS = 50;
 
-  private final Map<CompletableFuture<?>, Long> deadlines = new ConcurrentHashMap<>();
+  private final Set<Deadline> deadlines = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean scheduled = new AtomicBoolean();
+
+  private record Deadline(CompletableFuture<?> future, long nanos) {}
 
   /** Like {@link CompletableFuture#orTimeout}. */
   public <T extends @Nullable Object> CompletableFuture<T> orTimeout(
@@ -24,8 +26,10 @@ public final class CoarseTimeouts {
     if (millis < SWEEP_MILLIS) {
       return future.orTimeout(millis, TimeUnit.MILLISECONDS);
     }
-    deadlines.put(future, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis));
-    var _ = future.whenComplete((_, _) -> deadlines.remove(future));
+    Deadline deadline =
+        new Deadline(future, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis));
+    deadlines.add(deadline);
+    var _ = future.whenComplete((_, _) -> deadlines.remove(deadline));
     scheduleSweep();
     return future;
   }
@@ -39,15 +43,14 @@ public final class CoarseTimeouts {
 
   private void sweep() {
     long nowNanos = System.nanoTime();
-    deadlines.forEach(
-        (future, deadline) -> {
-          if (nowNanos - deadline >= 0) {
-            future.completeExceptionally(new TimeoutException());
-          }
-        });
+    for (Deadline deadline : deadlines) {
+      if (nowNanos - deadline.nanos >= 0) {
+        deadline.future.completeExceptionally(new TimeoutException());
+      }
+    }
     scheduled.set(false);
     // Unlike isEmpty, an iterator misses no entry while others are removed.
-    if (deadlines.keySet().iterator().hasNext()) {
+    if (deadlines.iterator().hasNext()) {
       scheduleSweep();
     }
   }
