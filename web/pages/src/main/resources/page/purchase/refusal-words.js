@@ -87,6 +87,9 @@ export function wordsOf(error, shop) {
   if (status === 0) {
     return text('unreachable');
   }
+  if (error.ofPaymentMethod) {
+    return text('methodUnavailable');
+  }
   if (error.ofCodes) {
     return text('codeWait');
   }

@@ -105,6 +105,25 @@ class DirectCheckoutTest {
   }
 
   @Test
+  void shouldStopOfferingAPaymentMethodThatWasRemoved() {
+    show.put("/payment-ways", "{'counter':{'days':3}}");
+    checkOut(show.url());
+    buyer.click("input[value=counter]");
+    buyer.find("#buyer-name").fill("Ada");
+    buyer.picture("direct-checkout-phone");
+    show.put("/payment-ways", "{}");
+
+    pay(MAIL);
+
+    buyer.awaitHeard("This payment method is no longer available.");
+    buyer.page().waitForCondition(() -> buyer.find("input[value=counter]").count() == 0);
+    buyer.page().setViewportSize(Look.DARK.width(), Look.DARK.height());
+    buyer.picture("direct-checkout-desktop");
+    pay(MAIL);
+    assertOneSale();
+  }
+
+  @Test
   void shouldSellThroughAnOlderNode() {
     buyer.page().route("**/{overview,purchases}", route -> reject(route, 404, "PATH_UNKNOWN"));
     buyer
