@@ -134,7 +134,8 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
         loop,
         adaptiveAdmission,
         writer,
-        (_, nanos) -> metricRegistry.recordResponse(NO_ROUTE, "POST", UNAVAILABLE, nanos));
+        (_, nanos) -> metricRegistry.recordResponse(NO_ROUTE, "POST", UNAVAILABLE, nanos),
+        () -> true);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
 import io.seatkeeper.server.exchange.Route.Step;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.problem.ProblemException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +91,8 @@ final class AdmissionController {
   }
 
   /** Returns null if a fixed rate is configured. */
-  @Nullable AdmissionQueue newQueue(EventLoopMailbox loop, ResponseWriter writer) {
+  @Nullable AdmissionQueue newQueue(
+      EventLoopMailbox loop, ResponseWriter writer, BooleanSupplier hasThreads) {
     return AdmissionQueue.createUnlessFixedRate(
         loop,
         adaptive,
@@ -99,7 +101,8 @@ final class AdmissionController {
           metricRegistry.recordResponse(route, "POST", UNAVAILABLE, nanos);
           metricRegistry.recordThrottled("");
           onOverload.run();
-        });
+        },
+        hasThreads);
   }
 
   void release(Exchange exchange) {

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,11 @@ public final class AdmissionQueue {
   /** They get a quarter while nobody can be admitted and the loop has little else to do. */
   private static final int SHARE_WHEN_IDLE = 4;
 
+  /** They get half once the oldest request is overdue, so that everybody gets a response. */
+  private static final int SHARE_WHEN_OVERDUE = 2;
+
+  private static final long OVERDUE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
   /** The time spent on the queue before yielding to the loop's other work. */
   private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -51,6 +57,7 @@ public final class AdmissionQueue {
   private static final long MAX_SAVED_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
   private final EventLoopMailbox loop;
+  private final BooleanSupplier hasThreads;
   private final AdaptiveAdmission admission;
   private final ResponseWriter writer;
   private final ObjLongConsumer<String> onRejected;
@@ -71,20 +78,26 @@ public final class AdmissionQueue {
    *
    * @param admission null if a fixed rate is configured
    * @param turnedAway receives each rejected request's route, and its wait in nanoseconds
+   * @param hasThreads whether another purchase may block a thread
    */
   public static @Nullable AdmissionQueue createUnlessFixedRate(
       EventLoopMailbox loop,
       @Nullable AdaptiveAdmission admission,
       ResponseWriter writer,
-      ObjLongConsumer<String> turnedAway) {
-    return admission == null ? null : new AdmissionQueue(loop, admission, writer, turnedAway);
+      ObjLongConsumer<String> turnedAway,
+      BooleanSupplier hasThreads) {
+    return admission == null
+        ? null
+        : new AdmissionQueue(loop, admission, writer, turnedAway, hasThreads);
   }
 
   AdmissionQueue(
       EventLoopMailbox loop,
       AdaptiveAdmission admission,
       ResponseWriter writer,
-      ObjLongConsumer<String> onRejected) {
+      ObjLongConsumer<String> onRejected,
+      BooleanSupplier hasThreads) {
+    this.hasThreads = hasThreads;
     this.loop = loop;
     this.admission = admission;
     this.writer = writer;
@@ -101,12 +114,28 @@ public final class AdmissionQueue {
       return false;
     }
     return (isFirstRequest(request) || request.uri().endsWith(HOLDS))
-        && (!holdRequests.isEmpty() || !firstRequests.isEmpty() || isCrowded());
+        && (!holdRequests.isEmpty()
+            || !firstRequests.isEmpty()
+            || isCrowded()
+            || lacksThread(request));
   }
 
   /** Whether a POST can be the first request of a purchase. */
   public static boolean isFirstRequest(HttpRequest request) {
     return request.uri().equals(HOLD_TOKENS) || request.uri().endsWith(PURCHASES);
+  }
+
+  private static boolean isPurchase(@Nullable Object message) {
+    return message instanceof HttpRequest request && request.uri().endsWith(PURCHASES);
+  }
+
+  private boolean lacksThread(@Nullable Object message) {
+    return isPurchase(message) && !hasThreads.getAsBoolean();
+  }
+
+  private boolean canAdmit(long nowNanos) {
+    return (firstRequests.isEmpty() || !lacksThread(caller(firstRequests.element()).waiting.peek()))
+        && admission.hasFreeSlot(nowNanos);
   }
 
   private boolean isCrowded() {
@@ -123,12 +152,12 @@ public final class AdmissionQueue {
 
   private void drain(Channel any) {
     long nowNanos = EventLoopMailbox.nanos();
-    long endNanos = nowNanos + TURN_NANOS;
     refillRejectionBudget(nowNanos);
+    long endNanos = nowNanos + Math.max(TURN_NANOS, savedNanos);
     boolean moved = true;
     while (moved && nowNanos - endNanos < 0) {
       boolean letIn = admitNext(nowNanos);
-      moved = rejectNewest() || letIn;
+      moved = rejectNext() || letIn;
       nowNanos = EventLoopMailbox.nanos();
     }
     drainScheduled = !holdRequests.isEmpty() || !firstRequests.isEmpty();
@@ -142,9 +171,11 @@ public final class AdmissionQueue {
 
   private void refillRejectionBudget(long nowNanos) {
     long roundNanos = nowNanos - savedSinceNanos;
-    boolean idle = !admission.hasFreeSlot(nowNanos) && roundNanos < TURN_NANOS;
+    boolean idle = !canAdmit(nowNanos) && roundNanos < TURN_NANOS;
     savedNanos =
-        Math.min(MAX_SAVED_NANOS, savedNanos + roundNanos / (idle ? SHARE_WHEN_IDLE : SHARE));
+        longestWaitNanos(nowNanos) > OVERDUE_NANOS
+            ? Math.min(MAX_WAIT_NANOS, savedNanos + roundNanos / SHARE_WHEN_OVERDUE)
+            : Math.min(MAX_SAVED_NANOS, savedNanos + roundNanos / (idle ? SHARE_WHEN_IDLE : SHARE));
     savedSinceNanos = nowNanos;
   }
 
@@ -154,30 +185,33 @@ public final class AdmissionQueue {
     for (int more = 2; more > 0 && !holdRequests.isEmpty(); more--) {
       admit(holdRequests.remove(), nowNanos);
     }
-    if (!firstRequests.isEmpty() && admission.hasFreeSlot(nowNanos)) {
+    if (!firstRequests.isEmpty() && canAdmit(nowNanos)) {
       moved = true;
       admit(firstRequests.remove(), nowNanos);
     }
     return moved;
   }
 
-  private boolean rejectNewest() {
+  /** Rejects the newest request, unless the oldest is long overdue. */
+  private boolean rejectNext() {
     long nowNanos = EventLoopMailbox.nanos();
-    if (savedNanos <= 0 || !isBacklogged(nowNanos)) {
+    long waitNanos = longestWaitNanos(nowNanos);
+    if (savedNanos <= 0 || waitNanos <= MAX_WAIT_NANOS) {
       return false;
     }
-    reject(firstRequests.removeLast(), nowNanos);
+    reject(
+        waitNanos > 2 * OVERDUE_NANOS ? firstRequests.removeFirst() : firstRequests.removeLast(),
+        nowNanos);
     savedNanos -= EventLoopMailbox.nanos() - nowNanos;
     return true;
   }
 
-  private boolean isBacklogged(long nowNanos) {
+  private long longestWaitNanos(long nowNanos) {
     while (!firstRequests.isEmpty() && caller(firstRequests.element()).waiting.isEmpty()) {
       // The client has disconnected.
       firstRequests.remove();
     }
-    return !firstRequests.isEmpty()
-        && nowNanos - caller(firstRequests.element()).sinceNanos > MAX_WAIT_NANOS;
+    return firstRequests.isEmpty() ? 0 : nowNanos - caller(firstRequests.element()).sinceNanos;
   }
 
   private static Caller caller(ChannelHandlerContext context) {
@@ -186,7 +220,8 @@ public final class AdmissionQueue {
 
   private void admit(ChannelHandlerContext context, long nowNanos) {
     Caller caller = caller(context);
-    loop.setQueueDelay(nowNanos - caller.sinceNanos);
+    // A purchase has waited for its slot. As latency, that would lower the limit again and again.
+    loop.setQueueDelay(isPurchase(caller.waiting.peek()) ? 0 : nowNanos - caller.sinceNanos);
     caller.resume(context);
     loop.setQueueDelay(0);
   }

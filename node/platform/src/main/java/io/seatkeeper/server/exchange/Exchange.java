@@ -196,9 +196,9 @@ public final class Exchange {
   }
 
   /**
-   * Like {@link #offload}, for work that follows the request's execution. It is never rejected for
-   * overload, which would tell the caller that nothing was executed. After an {@link #offload}, any
-   * thread may call it.
+   * Like {@link #offload}, but never rejected for overload: for payments, and for work that follows
+   * the request's execution, where a rejection would say that nothing was executed. Once the
+   * request is offloaded, any thread may call it.
    */
   public <T> void offloadUnlimited(Callable<T> work, Consumer<T> then) {
     pipeline.offloadUnlimited(this, withinBudget(work), then);

@@ -132,7 +132,9 @@ public final class RequestPipeline implements RequestListener {
 
   @Override
   public @Nullable AdmissionQueue newAdmissionQueue(EventLoopMailbox loop) {
-    return admissionController.newQueue(loop, writer);
+    // The other half is left for reads, and for the payments of those who are admitted.
+    return admissionController.newQueue(
+        loop, writer, () -> 2 * blocking.used() < bounds.blockingRequests());
   }
 
   /** Rejects new requests; those in progress complete. */

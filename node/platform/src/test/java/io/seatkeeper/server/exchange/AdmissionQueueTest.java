@@ -42,6 +42,7 @@ class AdmissionQueueTest {
   private final Queue<String> carriedOut = new ConcurrentLinkedQueue<>();
   private EventLoopMailbox loop;
   private int port;
+  private volatile boolean hasThreads = true;
 
   private static final class Caller {
     private final Socket socket;
@@ -84,7 +85,8 @@ class AdmissionQueueTest {
     loop = new EventLoopMailbox(vertx.getOrCreateContext());
     ResponseWriter writer = new ResponseWriter(AllowedOrigins.ALL);
     AdmissionQueue admissionQueue =
-        new AdmissionQueue(loop, admission, writer, (_, _) -> turnedAway.incrementAndGet());
+        new AdmissionQueue(
+            loop, admission, writer, (_, _) -> turnedAway.incrementAndGet(), () -> hasThreads);
     port =
         vertx
             .createHttpServer()
@@ -132,6 +134,18 @@ class AdmissionQueueTest {
     caller.ask("POST /v1/events/show/purchases");
 
     assertThat(caller.answer()).isEqualTo("503 later");
+  }
+
+  @Test
+  void shouldHoldBackOnlyPurchasesWhileThreadsAreScarce() throws IOException {
+    hasThreads = false;
+    Caller caller = caller();
+
+    caller.ask("POST /v1/events/show/purchases");
+    assertThat(caller.answer()).isEqualTo("503 later");
+
+    caller.ask(BEGIN);
+    assertThat(caller.answer()).isEqualTo("200 /v1/hold-tokens");
   }
 
   @Test

@@ -109,7 +109,9 @@ public final class PaymentEndpoints {
   }
 
   private void pay(Exchange exchange) {
-    exchange.offload(() -> beginPayment(exchange), pending -> awaitPayment(exchange, pending));
+    // Payments come in bursts, which must hold back new purchases instead of being rejected.
+    exchange.offloadUnlimited(
+        () -> beginPayment(exchange), pending -> awaitPayment(exchange, pending));
   }
 
   private PendingPayment beginPayment(Exchange exchange) throws InterruptedException {
