@@ -59,6 +59,8 @@ class DoorPage extends LitElement {
     const { signal } = this.gone;
     hearScanner((code) => this.scanned(code, performance.now()), (code) => this.desk.isImported(code), signal);
     addEventListener('hashchange', () => location.reload(), { signal });
+    // Some browsers allow sound only after a tap on this page.
+    addEventListener('click', () => this.signals.wake(), { signal });
     document.addEventListener('visibilitychange', () => this.stayAwake(), { signal });
     // Whoever scans the box office's code again gets another tab: that one goes on. Two would count their scans under one name.
     navigator.locks?.request('seatkeeper-door', { steal: true }, () => new Promise(() => {})).catch(() => {
@@ -75,6 +77,8 @@ class DoorPage extends LitElement {
   }
 
   async begin() {
+    // Scan tickets in the box office was the tap that starts.
+    const starts = new URLSearchParams(location.search).has('start');
     try {
       await this.desk.begin(location.hash.slice(1));
       // The pass is kept: nobody is to read it off the phone's address bar.
@@ -91,6 +95,7 @@ class DoorPage extends LitElement {
           await this.desk.learnPlaces();
         }
         this.reader.warm();
+        this.desk.check?.verifier.then(() => (starts && this.stage === 'start' && this.desk.isReady ? this.open() : undefined));
       }
     } catch (refusal) {
       // The list may come later; a door that nobody opens cannot.

@@ -1,4 +1,4 @@
-import { css, html, nothing } from 'lit';
+import { html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import './cluster-view.js';
 import './language-choice.js';
@@ -16,6 +16,9 @@ import './office-password.js';
 import './office-payments.js';
 import './office-refunds.js';
 import './office-restore.js';
+import './office-search.js';
+import './office-shift.js';
+import './office-sidebar.js';
 import './office-staff.js';
 import './setup-card-test.js';
 import './setup-connections.js';
@@ -23,8 +26,11 @@ import './setup-profile.js';
 import './setup-real.js';
 import { LaterModule } from './later-module.js';
 import { OfficeDesk } from './office-desk.js';
+import { icon, iconStyle } from './office-icons.js';
+import { WIDE_SCREEN, layout } from './office-layout.js';
+import { homeOf } from './office-navigation.js';
 import { OfficePart } from './office-part.js';
-import { placeHere, renderAreas, renderViews } from './office-places.js';
+import { placeHere } from './office-places.js';
 import { office } from './office-style.js';
 import { textsOf } from './texts.js';
 import { dropUnsavedWork, hasUnsavedWork } from './unsaved-work.js';
@@ -48,47 +54,7 @@ export class BoxOffice extends OfficePart {
     keepsTesting: { state: true },
   };
 
-  static styles = [office, css`
-    :host { min-height: 100dvh; display: grid; grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr); }
-    header { display: flex; gap: 22px; align-items: center; min-height: 58px; padding: 8px 26px; background: var(--panel);
-      box-shadow: 0 1px 0 var(--line); position: sticky; top: 0; z-index: 4; }
-    .brand { display: flex; gap: 10px; align-items: center; font-weight: 680; letter-spacing: -.015em; color: var(--text); text-decoration: none; }
-    .brand svg { width: 22px; height: 22px; }
-    header nav { display: flex; gap: 2px; }
-    header nav a { padding: 8px 13px; border-radius: 9px; color: var(--muted); text-decoration: none; font-weight: 560; font-size: 14.5px; }
-    header nav a:hover { color: var(--text); background: var(--raised); }
-    header nav a[aria-current] { color: var(--text); background: var(--raised); box-shadow: inset 0 0 0 1px var(--line); }
-    .who { position: fixed; z-index: 5; top: 11px; right: 26px; display: flex; gap: 10px; align-items: center; }
-    .mode { padding: 2px 9px; border-radius: 6px; font-size: 12px; font-weight: 700; letter-spacing: .05em; text-transform: uppercase; color: var(--warn);
-      box-shadow: inset 0 0 0 1px currentColor; text-decoration: none; }
-    .who :is(button, .button) { min-height: 36px; }
-    #gone-live { max-width: 560px; margin: 6vh auto 0; }
-    main { width: 100%; max-width: 1480px; margin: 0 auto; padding: 26px 26px 22px; min-width: 0; }
-    main[tabindex]:focus-visible { outline: none; }
-    footer.drawing { padding: 0; }
-    footer { display: flex; flex-wrap: wrap; gap: 10px; justify-content: space-between; width: 100%; max-width: 1480px; margin: 0 auto; padding: 0 26px 52px; }
-    footer select { width: auto; }
-    .told { position: fixed; z-index: 9; left: 50%; bottom: 26px; transform: translateX(-50%); display: flex; gap: 16px; align-items: center;
-      width: max-content; max-width: min(640px, 92vw); padding: 12px 14px 12px 20px; border-radius: 14px; background: var(--tip); font-size: 14.5px;
-      box-shadow: var(--shadow), 0 0 0 1px var(--line), inset 3px 0 0 var(--good); }
-    .told.warn { box-shadow: var(--shadow), 0 0 0 1px var(--line), inset 3px 0 0 var(--warn); }
-    .told button { min-height: 36px; }
-    main.drawing { position: relative; max-width: none; padding: 0; }
-    .skip { position: absolute; left: 50%; top: 8px; transform: translate(-50%, -90px); z-index: 6; }
-    .skip:focus { transform: translate(-50%, 0); }
-    @media (max-width: 1300px) { .wide { display: none; } }
-    @media (max-width: 900px) {
-      header { position: static; gap: 4px; min-height: 48px; padding: 4px 6px; }
-      main { padding: 12px 14px 22px; }
-      footer { padding: 0 14px 76px; }
-      footer.drawing, header:has(nav) .brand { display: none; }
-      .who { position: static; }
-      header nav { flex: 1; min-width: 0; overflow-x: auto; }
-      header nav a { flex: 1 0 auto; padding: 10px 3px; text-align: center; font-size: 13px; white-space: nowrap; }
-      .mode { padding: 4px 5px; font-size: 10.5px; }
-    }
-    @media print { header, footer, .told, .skip { display: none; } main { padding: 0; } :host { display: block; } }
-  `];
+  static styles = [office, iconStyle, layout];
 
   constructor() {
     super();
@@ -103,6 +69,9 @@ export class BoxOffice extends OfficePart {
     this.wanted = '';
     this.moved = ({ oldURL }) => (hasUnsavedWork() ? this.askToLeave(oldURL) : this.go(placeHere()));
     this.leaving = (event) => hasUnsavedWork() && event.preventDefault();
+    this.resized = () => this.requestUpdate();
+    this.addEventListener('redirect', ({ detail }) => this.redirect(detail));
+    this.addEventListener('attention-changed', () => this.renderRoot.querySelector('office-sidebar')?.countRefunds());
     this.addEventListener('logged-in', ({ detail }) => this.loggedIn(detail));
     this.addEventListener('password-set', ({ detail }) => this.passwordSet(detail));
     this.addEventListener('say', ({ detail }) => this.show(detail));
@@ -113,6 +82,7 @@ export class BoxOffice extends OfficePart {
     super.connectedCallback();
     addEventListener('hashchange', this.moved);
     addEventListener('beforeunload', this.leaving);
+    WIDE_SCREEN.addEventListener('change', this.resized);
     forgetLanguageInLink();
     this.session = await this.desk.resume();
     this.known = true;
@@ -122,6 +92,7 @@ export class BoxOffice extends OfficePart {
     super.disconnectedCallback();
     removeEventListener('hashchange', this.moved);
     removeEventListener('beforeunload', this.leaving);
+    WIDE_SCREEN.removeEventListener('change', this.resized);
     this.bar?.disconnect();
   }
 
@@ -176,8 +147,9 @@ export class BoxOffice extends OfficePart {
 
   /** Goes somewhere, and has those who listen begin there. */
   async go(place) {
-    const other = place.view !== this.place.view || place.event !== this.place.event;
+    const other = place.view !== this.place.view || place.event !== this.place.event || place.tab !== this.place.tab;
     this.place = place;
+    this.drawer?.close();
     if (this.said?.at !== location.hash) {
       this.leaveUnsaid();
     }
@@ -186,6 +158,29 @@ export class BoxOffice extends OfficePart {
       this.renderRoot.querySelector('main')?.focus();
       scrollTo(0, 0);
     }
+  }
+
+  /** Replaces the address, unless a newer one is about to be shown. */
+  redirect(hash) {
+    if (JSON.stringify(placeHere()) === JSON.stringify(this.place)) {
+      history.replaceState(null, '', hash);
+      this.place = placeHere();
+    }
+  }
+
+  get drawer() {
+    return this.renderRoot.querySelector('#drawer');
+  }
+
+  get view() {
+    const { view } = this.place;
+    const role = this.session?.role;
+    return !view || (role === 'door' && !['event', 'account'].includes(view)) ? homeOf(role) : view;
+  }
+
+  /** The key of the open event, or an empty string. */
+  get event() {
+    return this.view === 'event' ? this.place.event : '';
   }
 
   /** What was said of something else is of no use any more, unless it can be undone. */
@@ -219,15 +214,15 @@ export class BoxOffice extends OfficePart {
     if (!this.known) {
       return nothing;
     }
-    const drawing = this.session && this.place.view === 'house';
+    const drawing = this.session && this.view === 'house';
+    const navigates = this.session && this.session.role !== 'door' && this.view !== 'password';
+    const docked = WIDE_SCREEN.matches && !drawing;
     return html`
       ${this.session ? html`<button class="skip go" @click=${() => this.renderRoot.querySelector('main').focus()}>${text('skip')}</button>` : nothing}
-      ${this.renderHeader()}
-      <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.renderMain()}</main>
-      <footer class=${drawing ? 'drawing' : ''}>${drawing ? nothing : html`<language-choice></language-choice>`}<div class="who">
-        <button class="plain small" aria-label=${text('lightOrDark')} @click=${this.restyle}><span aria-hidden="true">◐</span><span class="wide">${text('light')}</span></button>
-        ${this.session?.account ? html`<a class="button small" id="account" href="/admin#/account">${text('account')}</a>` : nothing}
-        ${this.session ? html`<button class="plain small" id="log-out" @click=${this.logOut}>${text('logOut')}</button>` : nothing}</div></footer>
+      ${navigates ? this.renderSide(docked) : nothing}
+      <div class="frame">${this.renderHeader(navigates, docked)}
+        <main tabindex="-1" aria-label=${text('title')} class=${drawing ? 'drawing' : ''}>${this.renderMain()}</main>
+        ${navigates ? nothing : html`<footer>${this.renderPreferences()}</footer>`}</div>
       <dialog id="unsaved" aria-labelledby="leaving"><form method="dialog" class="stack"><h2 id="leaving">${text('unsaved')}</h2>
         <div class="line"><button class="go" id="stay" autofocus>${text('stay')}</button><button class="plain" id="leave-unsaved" @click=${this.leave}>${text('leave')}</button></div></form></dialog>
       <div aria-live="polite" role="status">${this.said?.tone === 'warn' ? nothing : this.renderTold()}</div>
@@ -247,16 +242,30 @@ export class BoxOffice extends OfficePart {
         <div class="line"><button class="go" id="to-live" @click=${this.logOut}>${text('toLive')}</button>
           <button class="plain" id="keep-testing" @click=${() => (this.keepsTesting = true)}>${text('keepTesting')}</button></div></section>`;
     }
-    return html`${this.renderRestore()}${renderViews(place, session.role)}${this.renderView()}`;
+    return html`${this.renderRestore()}${this.renderView()}`;
   }
 
-  renderHeader() {
-    const { session, place } = this;
+  renderSide(docked) {
+    const { event } = this;
+    const side = html`<div class="side"><div class="line ends">${renderBrand()}
+        ${docked ? nothing : html`<button id="close-drawer" aria-label=${text('closeMenu')} autofocus @click=${() => this.drawer.close()}>✕</button>`}</div>
+      <office-sidebar .desk=${this.desk} .event=${event} .page=${event ? this.place.tab : this.view}></office-sidebar>${this.renderPreferences()}</div>`;
+    const closeIfDone = (click) => (click.target === this.drawer || click.composedPath().some(({ href }) => href)) && this.drawer.close();
+    return docked ? html`<aside aria-label=${text('menu')}>${side}</aside>` : html`<dialog id="drawer" aria-label=${text('menu')} @click=${closeIfDone}>${side}</dialog>`;
+  }
+
+  renderPreferences() {
+    return html`<div class="who"><language-choice></language-choice>
+      <button aria-label=${text('lightOrDark')} title=${text('lightOrDark')} @click=${this.restyle}><span aria-hidden="true">◐</span></button>
+      ${this.session?.account ? html`<a class="button" id="account" href="/admin#/account">${text('account')}</a>` : nothing}
+      ${this.session ? html`<button id="log-out" @click=${this.logOut}>${text('logOut')}</button>` : nothing}</div>`;
+  }
+
+  renderHeader(navigates, docked) {
+    const { session } = this;
     return html`<header>
-      <a class="brand" href="/admin#/" aria-label=${text('title')}><svg viewBox="0 0 32 32" aria-hidden="true"><rect width="32" height="32" rx="8" fill="var(--accent)"/>
-        <path d="M9 8v9h14V8M9 17v7M23 17v7M9 20h14" fill="none" stroke="var(--accent-text)" stroke-width="2.6" stroke-linecap="round"/></svg>
-        <span>${text('title')}</span></a>
-      ${session ? html`<nav aria-label=${text('title')}>${renderAreas(place, session.role)}</nav>` : nothing}
+      ${navigates && !docked ? html`<button id="open-drawer" aria-label=${text('menu')} aria-haspopup="dialog" @click=${() => this.drawer.showModal()}>${icon('menu')}</button>` : nothing}
+      ${navigates ? html`<office-search .desk=${this.desk} .event=${this.event}></office-search>` : renderBrand()}
       ${session?.mode === 'test' ? html`<a class="mode" href=${session.role === 'owner' ? '/admin#/real' : nothing}>${text('trial')}</a>` : nothing}</header>`;
   }
 
@@ -268,8 +277,10 @@ export class BoxOffice extends OfficePart {
   }
 
   renderView() {
-    const { view, event, tab, about } = this.place;
-    switch (view) {
+    const { event, tab, about } = this.place;
+    switch (this.view) {
+      case 'shift':
+        return html`<office-shift .desk=${this.desk}></office-shift>`;
       case 'new':
         return html`<office-new-event .desk=${this.desk} .way=${event} .chart=${event ? tab : ''}></office-new-event>`;
       case 'cluster':
@@ -319,6 +330,11 @@ export class BoxOffice extends OfficePart {
     return said ? html`<div class="told ${said.tone}"><span>${said.words}</span>
       ${said.undo ? html`<button class="small plain" id="undo" @click=${this.undo}>${text('undo')}</button>` : nothing}</div>` : nothing;
   }
+}
+
+function renderBrand() {
+  return html`<a class="brand" href="/admin#/"><svg viewBox="0 0 32 32" aria-hidden="true"><rect width="32" height="32" rx="8" fill="var(--accent)"/>
+    <path d="M9 8v9h14V8M9 17v7M23 17v7M9 20h14" fill="none" stroke="var(--accent-text)" stroke-width="2.6" stroke-linecap="round"/></svg>${text('title')}</a>`;
 }
 
 /** Maps and plots are pictures, wherever they are: they have to be drawn in the new colours. */

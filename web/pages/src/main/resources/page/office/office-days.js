@@ -2,9 +2,9 @@
 import { css, html, nothing } from 'lit';
 import { timeAt } from './formats.js';
 import { language } from './language.js';
-import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
+import { readSales } from './overview-sales.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
 
@@ -25,7 +25,7 @@ export class OfficeDays extends OfficePart {
     super();
     this.event = '';
     this.zone = 'UTC';
-    /** @type {{day: string, tickets: number, amount: number, currency: string, currencyDigits: number}[]} */
+    /** @type {import('./overview-sales.js').Day[]} */
     this.days = [];
   }
 
@@ -40,8 +40,7 @@ export class OfficeDays extends OfficePart {
   }
 
   load() {
-    const path = `${eventPath(this.event, 'daily-sales')}?${new URLSearchParams({ timeZone: this.zone || 'UTC' })}`;
-    return this.latest(() => this.desk.get(path), (/** @type {{items: OfficeDays['days']}} */ { items }) => (this.days = items.reverse()));
+    return this.latest(() => readSales(this.desk, this.event, this.zone), (/** @type {{items: OfficeDays['days']}} */ { items }) => (this.days = items.reverse()));
   }
 
   render() {

@@ -1,11 +1,14 @@
 // @ts-check
-import { css, html, nothing, svg } from 'lit';
+import { css, html, nothing } from 'lit';
+import { actionMenu, menuStyle } from './action-menu.js';
 import { number, timeAt } from './formats.js';
 import { eventPath } from './office-desk.js';
 import { eveningName } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { office, tiles } from './office-style.js';
 import { clock } from './office-time.js';
+import { entrancesOf } from './scan-button.js';
+import { renderQrCode } from './staff-parts.js';
 import { textsOf } from './texts.js';
 
 /**
@@ -18,7 +21,6 @@ import { textsOf } from './texts.js';
 const text = textsOf('sell');
 
 const EVERY_MILLIS = 2000;
-const BORDER = 4;
 const MOST_OTHERS = 100;
 
 /** The doors of an event: opens the page of an entrance on the staff's phones, and shows how the house fills. */
@@ -27,11 +29,11 @@ export class OfficeDoor extends OfficePart {
     event: {}, evening: {}, zone: {}, figures: { state: true }, pass: { state: true }, entrances: { state: true }, others: { state: true },
   };
 
-  static styles = [office, tiles, css`
+  static styles = [office, menuStyle, tiles, css`
     .pass { display: grid; grid-template-columns: minmax(200px, 300px) minmax(0, 1fr); gap: 22px; align-items: center; }
     .pass svg { width: 100%; border-radius: 12px; background: #fff; }
     fieldset { display: grid; gap: 8px; max-height: 220px; margin: 0; padding: 12px 0 0; border: 0; overflow: auto; }
-    summary { min-height: 32px; cursor: pointer; font-size: 14px; }
+    form summary { min-height: 32px; cursor: pointer; font-size: 14px; }
     @media (max-width: 640px) { .pass { grid-template-columns: minmax(0, 1fr); } }
   `];
 
@@ -54,8 +56,7 @@ export class OfficeDoor extends OfficePart {
     super.connectedCallback();
     this.repeat(EVERY_MILLIS, async () => (this.figures = await this.desk.get(eventPath(this.event, 'door'))));
     const { names } = this.desk;
-    const [chart] = await Promise.all([names.learnSeats(this.event), names.learnUpcoming()]);
-    this.entrances = [...new Set((chart?.sections ?? []).map((/** @type {{entrance: string}} */ { entrance }) => entrance).filter(Boolean))];
+    [this.entrances] = await Promise.all([entrancesOf(this.desk, this.event), names.learnUpcoming()]);
     this.others = names.upcoming.filter((/** @type {import('./office-names.js').Evening} */ other) => other.key !== this.event && !other.calledOff);
   }
 
@@ -86,31 +87,36 @@ export class OfficeDoor extends OfficePart {
 
   render() {
     const { figures } = this;
+    const scans = this.desk.session?.role !== 'reader';
     return html`<div class="stack">
+      ${scans ? html`<div class="line"><scan-button .desk=${this.desk} .event=${this.event}></scan-button></div>` : nothing}
       ${figures ? this.renderFigures(figures) : html`<p class="hint">${text('moment')}</p>`}
-      <section class="card stack"><div><h2>${text('door.open')}</h2><p class="hint">${text('door.openHint')}</p></div>
+      ${scans ? this.renderScanners() : nothing}</div>`;
+  }
+
+  renderScanners() {
+    return html`<section class="card stack"><div class="line"><div class="grow"><h2>${text('door.open')}</h2><p class="hint">${text('door.openHint')}</p></div>
+        ${this.desk.session?.role === 'door' ? nothing : actionMenu('scanner-actions', text('door.manage'), html`
+          <button class="danger" id="end-doors" @click=${() => this.dialog.showModal()}>${text('door.end')}…</button>`)}</div>
         <form class="stack" @submit=${this.open}>
           <div class="fields"><label>${text('door.entrance')}<input id="entrance" name="entrance" required maxlength="40" list="entrances" autocomplete="off"></label>
-            <button class="go" id="open-door" ?disabled=${this.busy}>${text('door.show')}</button></div>
+            <button class="plain" id="open-door" ?disabled=${this.busy}>${text('door.show')}</button></div>
           <datalist id="entrances">${this.entrances.map((entrance) => html`<option value=${entrance}></option>`)}</datalist>
           ${this.others.length > 0 ? html`<details><summary>${text('door.others')}</summary><fieldset aria-label=${text('door.others')}>
             ${this.others.slice(0, MOST_OTHERS).map((other) => html`<label class="check"><input type="checkbox" name="other" value=${other.key}>${eveningName(other)}</label>`)}</fieldset>
             ${this.others.length > MOST_OTHERS ? html`<p class="hint">${text('door.mostOthers', { count: MOST_OTHERS })}</p>` : nothing}</details>` : nothing}
         </form>
         ${this.pass ? this.renderPass(this.pass) : nothing}</section>
-      <section class="card line ends"><div><h2>${text('door.end')}</h2><p class="hint">${text('door.endHint')}</p></div>
-        <button class="stop" id="end-doors" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${text('door.endAsk')}</button></section>
-      <dialog aria-labelledby="ending"><div class="stack"><h2 id="ending">${text('door.endSure', { event: this.evening })}</h2><p>${text('door.endMeans')}</p>
+      <dialog aria-labelledby="ending"><div class="stack"><h2 id="ending">${text('door.endSure', { event: this.evening })}</h2><p>${text('door.endHint')}</p><p>${text('door.endMeans')}</p>
         <div class="line"><button class="stop" id="end-doors-now" @click=${this.endAll}>${text('door.endNow')}</button>
-          <button class="plain" autofocus @click=${() => this.dialog.close()}>${text('door.endNot')}</button></div></div></dialog></div>`;
+          <button class="plain" autofocus @click=${() => this.dialog.close()}>${text('door.endNot')}</button></div></div></dialog>`;
   }
 
   /** @param {Pass} pass */
   renderPass({ entrance, until, url, picture, size }) {
-    const side = size + 2 * BORDER;
     const time = timeAt(until, this.zone, { weekday: 'short', day: 'numeric', month: 'short', hour: '2-digit', minute: '2-digit' });
     return html`<div class="pass">
-      <svg viewBox="0 0 ${side} ${side}" role="img" aria-label=${text('door.code')}>${svg`<path transform="translate(${BORDER} ${BORDER})" d=${picture} fill="#000"/>`}</svg>
+      ${renderQrCode({ picture, size }, text('door.code'))}
       <div class="stack"><h2>${entrance}</h2><p>${text('door.scan')}</p>
         <p class="hint">${text('door.until', { time })}</p>
         ${url.startsWith('https:') ? nothing : html`<p class="notice warn">${text('door.insecure')}</p>`}

@@ -13,7 +13,9 @@ import './office-door.js';
 import './office-figures.js';
 import './office-map.js';
 import './office-orders.js';
+import './office-overview.js';
 import './office-prices.js';
+import './office-reports.js';
 import './office-room.js';
 import './office-rules.js';
 import './office-sale.js';
@@ -21,15 +23,17 @@ import './office-seat.js';
 import './office-show.js';
 import './office-till.js';
 import './office-ways.js';
-import './sale-brake.js';
-import { firstTab, lacksOf, pathStyle, renderLacks, renderOnward, renderTabs } from './event-path.js';
+import { actionMenu, menuStyle } from './action-menu.js';
+import { firstTab, lacksOf, pathStyle, renderLacks, renderOnward } from './event-path.js';
 import { eventPath } from './office-desk.js';
 import { dateOf, eveningName } from './office-names.js';
+import { isEventPage } from './office-navigation.js';
 import { OfficePart, pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { zoneOf } from './office-time.js';
 import { lasting, saleWords, stateOf } from './office-words.js';
+import { canPause } from './sale-brake.js';
 import { linked } from './text-link.js';
 import { textsOf } from './texts.js';
 import { saveUnsavedWork } from './unsaved-work.js';
@@ -38,7 +42,7 @@ const text = textsOf('office');
 
 const EVERY_MILLIS = 2000;
 
-/** One event: what it is called, where its sale stands, the button that stops it, and its parts. */
+/** One event: what it is called, where its sale stands, its menu, and its pages. */
 export class OfficeEvent extends OfficePart {
   static properties = {
     event: {},
@@ -57,17 +61,18 @@ export class OfficeEvent extends OfficePart {
     closed: { state: true },
   };
 
-  static styles = [office, pathStyle, css`
-    .head { display: flex; flex-wrap: wrap; gap: 10px 18px; align-items: center; margin-bottom: 12px; }
+  static styles = [office, menuStyle, pathStyle, css`
+    .head { display: flex; flex-wrap: wrap; gap: 10px; align-items: center; justify-content: end; margin-bottom: 18px; }
     .title { flex: 1 1 0; min-width: 170px; }
-    h1 { font-size: 26px; letter-spacing: -.022em; overflow-wrap: anywhere; }
-    h1 span, h1 i { font-style: normal; font-weight: 450; }
+    h1 { overflow-wrap: anywhere; }
+    h1 span, h1 i { color: var(--muted); font-size: 18px; font-style: normal; font-weight: 450; letter-spacing: -.01em; }
     .links { display: flex; flex-wrap: wrap; gap: 4px 14px; align-items: center; margin-top: 6px; color: var(--muted); font-size: 13.5px; }
-    .links a { padding: 3px 0; }
+    .links a { padding: 3px 0; font-weight: 560; text-decoration: none; }
+    .kicker { margin-bottom: 2px; }
     .notice { margin-bottom: 16px; }
     #standstill { font-size: 16px; box-shadow: 0 0 0 1px var(--warn), inset 4px 0 0 var(--warn); }
-    @media (max-width: 640px) { .head { gap: 6px 10px; margin-bottom: 6px; } h1 { font-size: 19px; } h1 span { display: block; font-size: 15px; } h1 i, .zone { display: none; }
-      .title { display: contents; } h1 { flex: 1 1 0; min-width: 150px; } .links { order: 1; flex-basis: 100%; margin: 0; } }
+    @media (max-width: 640px) { .head { gap: 6px 10px; margin-bottom: 12px; } h1 { font-size: 19px; } h1 span { display: block; font-size: 14.5px; } h1 i, .zone { display: none; }
+      .title { display: contents; } h1 { flex: 1 1 0; min-width: 150px; } .kicker { flex-basis: 100%; margin-bottom: -4px; } .links { order: 1; flex-basis: 100%; margin: 0; } }
     @media print { .head, .notice { display: none; } }
   `];
 
@@ -119,22 +124,15 @@ export class OfficeEvent extends OfficePart {
     });
   }
 
-  /** Who names no tab gets the first one; that stays, whatever happens to the sale meanwhile. */
-  willUpdate(changed) {
-    if (changed.has('tab')) {
-      this.first = null;
-    }
-    if (this.known) {
-      this.first ??= firstTab(this.draft, this.lacks);
+  /** An address without a page is completed, so that the navigation can mark it. */
+  updated() {
+    if (this.known && this.isConnected && !isEventPage(this.tab)) {
+      this.tell('redirect', eventPlace(this.event, this.page));
     }
   }
 
-  /** On a phone the tab that is shown may lie outside its line. */
-  updated(changed) {
-    if (changed.has('tab') || (changed.has('known') && !changed.get('known'))) {
-      const link = this.renderRoot.querySelector('.rest [aria-current]');
-      link?.parentElement.scrollTo(link.offsetLeft - link.parentElement.offsetLeft - 60, 0);
-    }
+  get page() {
+    return this.role === 'door' ? 'door' : isEventPage(this.tab) ? this.tab : firstTab(this.role, this.draft, this.lacks);
   }
 
   /** The button that leads on saves what was typed. */
@@ -190,11 +188,10 @@ export class OfficeEvent extends OfficePart {
     if (!this.known) {
       return this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : html`<p class="hint">${text('moment')}</p>`;
     }
-    const tab = this.role === 'door' ? 'door' : this.tab || this.first;
+    const tab = this.page;
     const lacks = this.draft && tab !== 'sale' ? this.lacks.filter(({ step }) => step === tab) : [];
     return html`<div @changed=${({ detail }) => this.take(detail)}>
       ${this.renderHead()}
-      ${this.role === 'door' ? nothing : renderTabs(this.event, tab, this.draft, this.lacks)}
       ${lacks.length > 0 ? html`<div class="notice warn" id="lacks">${renderLacks(lacks, this.event, tab)}</div>` : nothing}
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}
       ${this.known.fenced ? html`<p class="notice warn"><b>${text('fenced')}</b>
@@ -228,15 +225,23 @@ export class OfficeEvent extends OfficePart {
 
   renderHead() {
     const { known, sale, show, event } = this;
-    const state = known.calledOff ? 'called-off' : sale ? stateOf(sale) : known.saleState ?? 'on-sale';
+    const state = known.calledOff ? 'called-off' : sale ? stateOf(sale, this.figures) : known.saleState ?? 'on-sale';
     const owns = this.role === 'owner';
-    return html`<div class="head"><div class="title"><h1>${known.name} <span><i aria-hidden="true">· </i>${dateOf(show ?? {}) || text('noDate')}</span></h1>
+    return html`<div class="head"><div class="title"><p class="kicker">${text(`tab.${this.page}`)}</p><h1>${known.name} <span><i aria-hidden="true">· </i>${dateOf(show ?? {}) || text('noDate')}</span></h1>
         <p class="links">${pill(saleWords(state))} ${sale?.opensInMillis ? html`<span>${text('opensIn', { time: lasting(sale.opensInMillis) })}</span>` : nothing}
-          <a href="/e/${encodeURIComponent(event)}" id="buyers-page" target="_blank" rel="noopener">${text('buyersPage')}</a>
-          ${owns ? html`<a href=${eventPlace(event, 'dates')} id="to-dates">${text('copy')}</a>
-            ${known.calledOff || this.draft ? nothing : html`<a href=${eventPlace(event, 'end')} id="to-end">${text('callOffAsk')}</a>`}` : nothing}
+          <a href="/e/${encodeURIComponent(event)}" id="buyers-page" target="_blank" rel="noopener">${text('buyersPage')} <span aria-hidden="true">↗</span></a>
           <span class="zone">${text('timesIn', { zone: zoneOf(sale, show) })}</span></p></div>
-      ${owns && sale && !known.calledOff ? html`<sale-brake .desk=${this.desk} .event=${event} .evening=${this.evening} .sale=${sale}></sale-brake>` : nothing}</div>`;
+      ${owns && sale && !known.calledOff ? html`<sale-brake .desk=${this.desk} .event=${event} .evening=${this.evening} .sale=${sale}></sale-brake>` : nothing}
+      ${owns ? this.renderMenu() : nothing}</div>`;
+  }
+
+  renderMenu() {
+    const { known, sale, event } = this;
+    return actionMenu('event-actions', text('actions'), html`
+      <a href=${eventPlace(event, 'dates')} id="to-dates">${text('copy')}</a><hr>
+      ${sale && canPause(sale) && !known.calledOff ? html`<button id="pause" @click=${() => this.renderRoot.querySelector('sale-brake').pause()}>${text('pause')}</button>` : nothing}
+      ${this.draft && !known.calledOff ? nothing : html`<a class="danger" href=${eventPlace(event, 'end')} id="to-end">${known.calledOff ? text('cancellation') : text('callOffAsk')}</a>`}
+      <a class="danger" href=${eventPlace(event, 'end')}>${text('deleteAsk')}</a>`);
   }
 
   renderTab(tab) {
@@ -280,8 +285,13 @@ export class OfficeEvent extends OfficePart {
       case 'end':
         return html`<div class="stack"><office-calloff .desk=${desk} .event=${event} .evening=${evening} .zone=${zone} .figures=${figures}></office-calloff>
           <office-deletion .desk=${desk} .event=${event} .evening=${evening} .figures=${figures}></office-deletion></div>`;
+      case 'monitor':
+        return html`<office-figures .zone=${zone} .figures=${figures}></office-figures>`;
+      case 'reports':
+        return html`<office-reports .desk=${desk} .event=${event} .zone=${zone} .figures=${figures}></office-reports>`;
       default:
-        return html`<office-figures .desk=${desk} .event=${event} .zone=${zone} .figures=${figures}></office-figures>`;
+        return html`<office-overview .desk=${desk} .event=${event} .zone=${zone} .figures=${figures} .show=${this.show} .priced=${prices?.prices.length > 0}
+          .draft=${this.draft} .ended=${known.calledOff || sale?.state === 'closed'}></office-overview>`;
     }
   }
 }

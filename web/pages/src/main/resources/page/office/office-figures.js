@@ -1,21 +1,18 @@
-import { css, html, nothing } from 'lit';
-import './office-days.js';
+import { css, html } from 'lit';
 import './office-plot.js';
-import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
-import { eventPlace } from './office-places.js';
 import { office, tiles } from './office-style.js';
 import { decimal } from './formats.js';
-import { money, number } from './office-words.js';
+import { number } from './office-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('office');
 /** How many minutes of the past the plots can show. */
 const SPANS = [1, 5, 10];
 
-/** An event in live figures: places, money, and how the last minutes went. */
+/** The on-sale monitor: places, and this server's last minutes. */
 export class OfficeFigures extends OfficePart {
-  static properties = { event: {}, zone: {}, figures: { attribute: false }, span: { state: true } };
+  static properties = { zone: {}, figures: { attribute: false }, span: { state: true } };
 
   static styles = [office, tiles, css`
     .bar { display: flex; height: 12px; border-radius: 6px; overflow: hidden; background: var(--raised); }
@@ -41,7 +38,6 @@ export class OfficeFigures extends OfficePart {
       return html`<p class="hint">${text('moment')}</p>`;
     }
     const { seats, held, booked, blocked, notForSale, other, free, soldTwice } = figures;
-    const moneys = [figures.money, ...(figures.otherMoney ?? [])].filter(({ currency }) => currency);
     const part = (count) => (100 * count) / Math.max(1, seats);
     const share = (count) => `${decimal(part(count), 1)} %`;
     const tile = (name, count, note = share(count), warn = false) => html`<div class="card tile ${warn ? 'warn' : ''}"><p class="kicker">${name}</p><b>${number(count)}</b><small>${note}</small></div>`;
@@ -56,26 +52,8 @@ export class OfficeFigures extends OfficePart {
         <i class="booked" .style=${`width:${part(booked)}%`}></i><i class="held" .style=${`width:${part(held)}%`}></i><i
           class="off" .style=${`width:${part(blocked + notForSale + other)}%`}></i></div>
       ${this.renderMinute(figures.series)}
-      ${moneys.map((one) => this.renderMoney(one))}
-      ${moneys.length > 0 ? html`<p class="hint">${text('moneyHint')}</p>` : nothing}
-      <office-days .desk=${this.desk} .event=${this.event} .zone=${this.zone}></office-days>
       ${this.renderPlots(figures.series)}
-      <section class="card line ends"><div><h2>${text('spreadsheets')}</h2><p class="hint">${text('spreadsheetsHint')}</p></div>
-        <div class="line"><a class="button small go" id="to-books" href=${eventPlace(this.event, 'books')}>${text('tab.books')}</a>
-          <a class="button small" id="orders-sheet" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('tab.orders')}</a>
-          <a class="button small" id="receipts-sheet" href="${eventPath(this.event, 'receipts.xlsx')}" download="${this.event}-receipts.xlsx">${text('receipts')}</a>
-          <a class="button small" id="report-sheet" href="${eventPath(this.event, 'report.xlsx')}" download="${this.event}-report.xlsx">${text('report')}</a></div></section>
     </div>`;
-  }
-
-  renderMoney({ currency, currencyDigits, open, authorised, captured, refundDue, refunded, kept = 0, owed = 0 }) {
-    const tile = (name, amount, note, warn = false) => html`<div class="card tile ${warn ? 'warn' : ''}"><p class="kicker">${name}</p>
-      <b>${money(amount, currency, currencyDigits)}</b><small>${note}</small></div>`;
-    return html`<section class="tiles money" aria-label=${text('moneyIn', { currency })}>
-      ${tile(text('paid'), captured, text('paidMeans'))} ${tile(text('confirmed'), authorised, text('confirmedMeans'))} ${tile(text('open'), open, text('openMeans'))}
-      ${tile(text('refundDue'), refundDue, refundDue > 0 ? `! ${text('toReturn')}` : text('nothingToReturn'), refundDue > 0)} ${tile(text('refunded'), refunded, text('refundedMeans'))}
-      ${kept > 0 ? tile(text('kept'), kept, text('keptMeans')) : nothing} ${owed > 0 ? tile(text('owed'), owed, text('owedMeans')) : nothing}
-    </section>`;
   }
 
   /** What became of seats in the last minute: many are held and none sold, and something is wrong. */

@@ -2,11 +2,9 @@
 import { html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
-import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
-import './order-search.js';
-import { eveningOf, orderTable, tableStyle } from './order-table.js';
+import { orderTable, tableStyle } from './order-table.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
@@ -16,7 +14,7 @@ const MOST_ORDERS = 15;
 
 /** @typedef {import('./order-table.js').Listed} Listed */
 
-/** The orders of all evenings: a search, and the latest ones of the next evenings. */
+/** The latest orders of the next events. */
 export class OfficeFind extends OfficePart {
   static properties = { orders: { state: true } };
 
@@ -50,7 +48,7 @@ export class OfficeFind extends OfficePart {
 
   render() {
     return html`<div class="stack"><h1>${text('title')}</h1>
-      <order-search .desk=${this.desk} @found=${(/** @type {CustomEvent} */ { detail }) => (location.hash = eventPlace(eveningOf(detail), 'orders', detail.order))}></order-search>
+      <p class="hint">${text('searchAbove')}</p>
       ${this.orders.length > 0 ? html`<section class="card stack"><h2>${text('latest')}</h2><div class="scroll" tabindex="0" role="region" aria-label=${text('latest')}>
         ${orderTable(this.orders, { zone: ownZone(), names: this.names, evenings: this.desk.names })}</div></section>` : nothing}</div>`;
   }

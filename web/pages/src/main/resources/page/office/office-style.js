@@ -52,14 +52,6 @@ export const office = css`
   .columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(460px, 100%), 1fr)); gap: 16px; align-items: start; }
   .lacks { display: grid; gap: 6px; margin: 0; padding-left: 20px; }
 
-  /* One line, however narrow the screen is: the work comes first. */
-  .tabs { display: flex; gap: 2px; margin: 0 -4px 14px; padding: 4px; overflow-x: auto; scrollbar-width: thin; }
-  @media (min-width: 900px) { .tabs.rest { flex-wrap: wrap; } }
-  .tabs a { display: flex; gap: 8px; align-items: center; padding: 9px 15px; border-radius: 10px; color: var(--muted); text-decoration: none; font-weight: 580;
-    font-size: 14.5px; white-space: nowrap; }
-  .tabs a:hover { background: var(--raised); color: var(--text); }
-  .tabs a[aria-current] { background: var(--panel); color: var(--text); box-shadow: 0 0 0 1px var(--line), inset 0 -2px 0 var(--accent); }
-
   .scroll { overflow-x: auto; border-radius: 12px; }
   table { width: 100%; border-collapse: collapse; font-size: 14.5px; }
   th { text-align: left; font-size: 12.5px; font-weight: 600; color: var(--muted); white-space: nowrap; }
@@ -90,12 +82,9 @@ export const office = css`
   dialog::backdrop { background: #000a; }
   @media (max-width: 640px) {
     .card { padding: 16px; }
-    .tabs.views { flex-wrap: wrap; }
-    .tabs.views a { padding: 9px 8px; font-size: 13.5px; }
     th, td { padding: 9px 10px; }
   }
   @media (pointer: coarse) { button.small, .button.small { min-height: 44px; } input, select, textarea { font-size: 16px; } }
-  @media print { .tabs { display: none; } }
   @media (prefers-reduced-motion: reduce) { *, *::before { transition: none !important; animation: none !important; } }
 `;
 

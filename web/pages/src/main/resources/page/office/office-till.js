@@ -224,7 +224,7 @@ export class OfficeTill extends OfficePart {
     return html`<div class="stack"><div class="card bar" role="group" aria-label=${till.name}>
         <select id="evening" aria-label=${text('till.evening')} @change=${(/** @type {any} */ { target }) => (location.hash = eventPlace(target.value, 'till'))}>
           ${evenings.map((each) => html`<option value=${each.key} .selected=${each.key === this.event}>${eveningName(each)}</option>`)}</select>
-        <order-search bare .desk=${this.desk} .event=${this.event} @found=${(/** @type {CustomEvent} */ { detail }) => this.find(detail)}></order-search>
+        <order-search .desk=${this.desk} .event=${this.event} @found=${(/** @type {CustomEvent} */ { detail }) => this.find(detail)}></order-search>
         ${renderPaper(() => this.repaint())}
         <button class="plain" id="count-till" ?disabled=${this.busy} @click=${this.count}>${text('till.countNow')}</button></div>
       ${this.counting ? this.renderCounting(till) : nothing}

@@ -12,6 +12,7 @@ const SALE = {
   draft: ['○', 'quiet'],
   scheduled: ['◷', 'quiet'],
   'on-sale': ['●', 'good'],
+  'sold-out': ['✓', 'good'],
   paused: ['❚❚', 'warn'],
   stopped: ['✕', 'warn'],
   closed: ['■', 'quiet'],
@@ -31,8 +32,9 @@ const ORDER = {
 };
 
 /** Where a sale stands, as people say it: stopped, whatever buyers meet. */
-export function stateOf(sale) {
-  return sale.stopped ? 'stopped' : sale.state;
+export function stateOf(sale, figures) {
+  const soldOut = sale.state === 'on-sale' && figures?.onSale === 0 && figures.held === 0 && figures.booked > 0;
+  return sale.stopped ? 'stopped' : soldOut ? 'sold-out' : sale.state;
 }
 
 export function saleWords(state) {

@@ -14,15 +14,18 @@ const EVERY_MILLIS = 2000;
 
 /** @typedef {{state: string, stopped?: boolean, opened?: boolean}} Sale */
 
+/** @param {Sale} sale */
+export function canPause({ state }) {
+  return state === 'on-sale' || state === 'scheduled';
+}
+
 /** The one brake of a sale. It pauses at once; whatever goes further is offered only then. */
 export class SaleBrake extends OfficePart {
   static properties = { event: {}, evening: {}, sale: { attribute: false }, heldUp: { state: true } };
 
   static styles = [office, css`
     :host { display: contents; }
-    .big { margin-left: auto; min-height: 50px; padding: 0 24px; font-size: 16px; border-radius: 14px; }
-    .notice { flex-basis: 100%; gap: 10px; }
-    @media (max-width: 640px) { .big { max-width: 160px; min-height: 44px; padding: 0 12px; font-size: 14.5px; line-height: 1.15; white-space: normal; } .big span { white-space: nowrap; } }
+    .notice { order: 1; flex-basis: 100%; gap: 10px; }
   `];
 
   constructor() {
@@ -80,11 +83,8 @@ export class SaleBrake extends OfficePart {
 
   render() {
     const { state, stopped } = this.sale;
-    if (state === 'on-sale' || state === 'scheduled') {
-      return html`<button class="stop big" id="pause" ?disabled=${this.busy} @click=${this.pause}><span aria-hidden="true">❚❚</span> ${text('pause')}</button>`;
-    }
-    return state === 'draft' && !stopped ? nothing : html`
-      ${state === 'paused' ? html`<button class="go big" id="resume" ?disabled=${this.busy} @click=${this.resume}><span aria-hidden="true">▶</span> ${text('resume')}</button>` : nothing}
+    return canPause(this.sale) || (state === 'draft' && !stopped) ? nothing : html`
+      ${state === 'paused' ? html`<button class="go small" id="resume" ?disabled=${this.busy} @click=${this.resume}><span aria-hidden="true">▶</span> ${text('resume')}</button>` : nothing}
       <div class="notice ${state === 'closed' && !stopped ? '' : 'warn'}"><p>${saleWords(stateOf(this.sale)).says} ${state === 'paused' ? this.heldUp : ''}</p><div class="line">
         ${stopped ? html`<button class="plain small" id="go-on-alone" ?disabled=${this.busy} @click=${() => this.turn(state, sell('sale.shopGoesOn'))}>${sell('sale.goOnAlone')}</button>`
           : html`<button class="plain small" id="stop" ?disabled=${this.busy} @click=${() => this.turn('stopped', sell('sale.stopped'))}>${sell('sale.stop')}</button>`}

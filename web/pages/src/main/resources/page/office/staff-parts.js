@@ -6,7 +6,7 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('staff');
 
-const QUIET_ZONE = 4;
+export const QUIET_ZONE = 4;
 export const MIN_PASSWORD = 12;
 
 export const staffStyle = css`

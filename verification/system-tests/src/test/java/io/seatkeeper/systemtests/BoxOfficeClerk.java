@@ -8,6 +8,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import java.io.IOException;
@@ -64,7 +65,9 @@ final class BoxOfficeClerk implements AutoCloseable {
     page().navigate(base + path);
     visitor.find("#key").fill(secretKey);
     page().keyboard().press("Enter");
-    visitor.find("#log-out").waitFor();
+    visitor
+        .find("#log-out")
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
     return this;
   }
 
@@ -72,6 +75,30 @@ final class BoxOfficeClerk implements AutoCloseable {
   BoxOfficeClerk go(String place) {
     page().navigate(base + "/admin#/" + place);
     return this;
+  }
+
+  /** Follows a link of the navigation, which a phone has in a drawer. */
+  void navigate(String label) {
+    if (find("#open-drawer").isVisible()) {
+      click("#open-drawer");
+    }
+    find("office-sidebar a:visible").filter(new Locator.FilterOptions().setHasText(label)).click();
+  }
+
+  /** Chooses an item of the event's menu. */
+  void chooseAction(String selector) {
+    click("#event-actions");
+    click(selector);
+  }
+
+  void awaitSaleState(String label) {
+    find(".head .links .pill").getByText(label).waitFor();
+  }
+
+  /** Submits the search in the top bar. */
+  void search(String query) {
+    fill("#search-all", query);
+    page().keyboard().press("Enter");
   }
 
   /** Waits until the map shows what is. */

@@ -250,6 +250,7 @@ final class FeatureGraph {
                 charts.chartUpdater()));
     register(
         new OverviewFeature(
+            context.events(),
             features.stream().flatMap(feature -> feature.routes().stream()).toList()));
     register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
     register(

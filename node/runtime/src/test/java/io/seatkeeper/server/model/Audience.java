@@ -161,22 +161,23 @@ final class Audience {
 
   static void checkDailySales(Run run) {
     for (Event event : run.ledger.events) {
-      List<JsonObject> days =
-          objects(
-              run.read(event.workspace.reader(), "/v1/events/" + event.key + "/daily-sales"),
-              "items");
+      JsonObject sales =
+          run.read(event.workspace.reader(), "/v1/events/" + event.key + "/daily-sales");
       List<Ticket> seats =
           run.ledger.orders.stream()
               .filter(order -> !order.is(Stage.OPEN, Stage.ENDED))
               .flatMap(order -> order.seats.stream())
               .filter(seat -> seat.event() == event)
               .toList();
-      Fault.requireEqual(
-          "the days add up to the booked tickets",
-          List.of(
-              days.stream().mapToLong(day -> day.getLong("tickets")).sum(),
-              days.stream().mapToLong(day -> day.getLong("amount")).sum()),
-          List.of((long) seats.size(), seats.stream().mapToLong(Ticket::amount).sum()));
+      for (String field : List.of("items", "ticketTypes")) {
+        List<JsonObject> rows = objects(sales, field);
+        Fault.requireEqual(
+            "the days and the ticket types add up to the booked tickets",
+            List.of(
+                rows.stream().mapToLong(row -> row.getLong("tickets")).sum(),
+                rows.stream().mapToLong(row -> row.getLong("amount")).sum()),
+            List.of((long) seats.size(), seats.stream().mapToLong(Ticket::amount).sum()));
+      }
     }
   }
 

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.admin.overview;
 
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Endpoint;
@@ -15,8 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Serves the {@link EventOverview}. It calls the handlers of the individual routes, so that a field
- * never differs from its route's response.
+ * Serves the {@link EventLink} and the {@link EventOverview}. The overview calls the handlers of
+ * the individual routes, so that a field never differs from its route's response.
  */
 public final class OverviewFeature extends ApiFeature {
   private static final String EVENT_PATH = "/v1/events/{event}";
@@ -44,13 +46,23 @@ public final class OverviewFeature extends ApiFeature {
   private final Map<String, Endpoint.Blocking> handlers = new TreeMap<>();
 
   /** Takes the routes of the earlier features. */
-  public OverviewFeature(List<Route> routes) {
+  public OverviewFeature(EventDirectory events, List<Route> routes) {
     PATHS.forEach(
         (field, path) -> handlers.put(field, publicHandler(routes, "GET " + EVENT_PATH + path)));
     addRoutes(
         Route.read(EVENT_PATH + "/overview", RouteScope.EVENT, RouteAccess.OPEN)
             .returning(200, EventOverview.class)
             .handle(this::read));
+    addRoutes(
+        Route.read(EVENT_PATH + "/link", RouteScope.EVENT, RouteAccess.SECRET)
+            .allowing(KeyRole.READER, KeyRole.BOX_OFFICE)
+            .returning(200, EventLink.class)
+            .handle(
+                exchange ->
+                    ApiResponse.json(
+                        200,
+                        EventLink.of(
+                            exchange.buyersOrigin() + "/e/" + events.find(exchange).key()))));
   }
 
   private static Endpoint.Blocking publicHandler(List<Route> routes, String name) {

@@ -4,6 +4,8 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -11,17 +13,19 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DailySales;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DayOfSales;
+import io.seatkeeper.server.api.shop.settlements.SettlementBodies.TicketTypeSales;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Sums an event's booked tickets by the day of their order. */
+/** Sums an event's booked tickets by the day of their order, and by ticket type. */
 final class DailySalesEndpoint {
   private final EventDirectory events;
 
@@ -41,6 +45,8 @@ final class DailySalesEndpoint {
     ZoneId zone = SettlementEndpoints.parseTimeZone(exchange);
     EventMetadata event = events.find(exchange);
     Map<String, DayOfSales> days = new TreeMap<>();
+    Map<String, TicketTypeSales> types = new TreeMap<>();
+    Prices prices = event.read((_, state) -> state.prices());
     for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
       String day =
           LocalDate.ofInstant(Instant.ofEpochMilli(order.openedWallMillis()), zone).toString();
@@ -50,14 +56,45 @@ final class DailySalesEndpoint {
               new DayOfSales(
                   day,
                   line.quantity(),
-                  line.quantity() * (line.price() + line.fee()),
+                  line.amount(),
                   order.currency(),
                   PriceBodies.currencyDecimals(order.currency()));
           days.merge(day + order.currency(), sold, DailySalesEndpoint::sum);
+          types.merge(
+              line.ticketType() + " " + order.currency(),
+              new TicketTypeSales(
+                  line.ticketType(),
+                  nameOf(line, prices),
+                  sold.tickets(),
+                  sold.amount(),
+                  sold.currency(),
+                  sold.currencyDigits()),
+              DailySalesEndpoint::sum);
         }
       }
     }
-    return ApiResponse.json(200, new DailySales(List.copyOf(days.values())));
+    return ApiResponse.json(
+        200,
+        new DailySales(
+            List.copyOf(days.values()),
+            types.values().stream()
+                .sorted(Comparator.comparingInt(TicketTypeSales::tickets).reversed())
+                .toList()));
+  }
+
+  private static String nameOf(OrderLine line, Prices prices) {
+    TicketType current = prices.ticketType(line.ticketType());
+    return current == null ? line.typeNameIn(prices) : current.name();
+  }
+
+  private static TicketTypeSales sum(TicketTypeSales one, TicketTypeSales other) {
+    return new TicketTypeSales(
+        one.ticketType(),
+        one.name(),
+        one.tickets() + other.tickets(),
+        one.amount() + other.amount(),
+        one.currency(),
+        one.currencyDigits());
   }
 
   private static DayOfSales sum(DayOfSales one, DayOfSales other) {

@@ -25,7 +25,20 @@ public final class SettlementBodies {
   @Json
   @ResponseSchema
   public record DailySales(
-      @ApiDoc("The days with sales, earliest first.") List<DayOfSales> items) {}
+      @ApiDoc("The days with sales, earliest first.") List<DayOfSales> items,
+      @ApiDoc("The same tickets by ticket type, the best-selling first.")
+          List<TicketTypeSales> ticketTypes) {}
+
+  /** One ticket type's booked tickets in one currency. */
+  @Json
+  @ResponseSchema
+  public record TicketTypeSales(
+      @ApiDoc("The ticket type's key; empty for events without prices.") String ticketType,
+      @ApiDoc("Its current name, or its name in the orders if it was removed.") String name,
+      @ApiDoc("The number of tickets, including unpaid reservations.") int tickets,
+      @ApiDoc("Their prices and fees per ticket, in minor units.") long amount,
+      @ApiDoc("ISO 4217; empty for events without prices.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
   /** One day's booked tickets in one currency. */
   @Json
