@@ -97,6 +97,15 @@ class CellsTest {
   }
 
   @Test
+  void shouldShowTheVenuesColorInEveryCell() {
+    succeeded(us.put("/v1/appearance", "{\"color\":\"#7a1fa2\"}"));
+
+    Until.holds(
+        "both cells show it",
+        () -> Stream.of(eu, us).allMatch(cell -> cell.get("/orders").body().contains("#7a1fa2")));
+  }
+
+  @Test
   void shouldKeepAGroupInOneCell() {
     succeeded(createIn(eu, "run.one", "america"));
 

@@ -94,6 +94,7 @@ class ModuleArrowsTest {
           "inventory.shows",
           "inventory.prices",
           "inventory.texts",
+          "inventory.appearance",
           "inventory.waitingroom",
           "shop.orders",
           "shop.baskets",

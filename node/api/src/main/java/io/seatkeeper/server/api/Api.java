@@ -20,6 +20,7 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.live.LiveAnnouncement;
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -121,6 +122,11 @@ public final class Api implements AutoCloseable {
   /** Returns the number that keys an event's metrics; 0 for none. Does not block. */
   public int eventNumber(String event) {
     return events().numberOf(WorkspaceScope.any(), event);
+  }
+
+  /** The venue's appearance on buyers' pages. Does not block. */
+  public PageTheme pageTheme() {
+    return features.pageTheme();
   }
 
   public EventListingCache listings() {

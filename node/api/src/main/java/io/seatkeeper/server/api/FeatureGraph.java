@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.admin.seatsio.SeatsioFeature;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.admin.setup.SetupFeature;
 import io.seatkeeper.server.api.admin.staff.StaffFeature;
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
 import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
 import io.seatkeeper.server.api.inventory.prices.PricesFeature;
 import io.seatkeeper.server.api.inventory.salesrules.SalesRulesFeature;
@@ -41,6 +42,7 @@ import io.seatkeeper.server.api.shop.resale.ResaleFeature;
 import io.seatkeeper.server.api.shop.settlements.SettlementsFeature;
 import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,6 +52,7 @@ import java.util.List;
 final class FeatureGraph {
 
   private final EventDetailsFeature details;
+  private final AppearanceFeature appearance;
   private final MovesFeature moves;
   private final CellsFeature cells;
   private final CustomTextsFeature texts;
@@ -80,6 +83,7 @@ final class FeatureGraph {
     register(new PricesFeature(context, salesRules.promoCodes(), salesRules.codeValidator()));
     texts = register(new CustomTextsFeature(context));
     PageTexts pageTexts = texts.texts().pageTexts();
+    appearance = register(new AppearanceFeature(context, details.profiles(), pageTexts));
     register(
         new WaitingRoomFeature(
             context,
@@ -308,6 +312,10 @@ final class FeatureGraph {
 
   SetupFeature setup() {
     return setup;
+  }
+
+  PageTheme pageTheme() {
+    return appearance.pageTheme();
   }
 
   EventListingCache listings() {

@@ -126,7 +126,8 @@ final class HttpStack implements AutoCloseable {
             api.listings(),
             api.texts().pageTexts(),
             context.pageSale(),
-            context.mail()::isEnabled);
+            context.mail()::isEnabled,
+            api::pageTheme);
     CellRouter router =
         new CellRouter(context.cells(), context.homes(), api.replicator(), cellPort, time);
     routes.replaceAll(router::wrapRoute);

@@ -14,12 +14,14 @@ import jakarta.mail.BodyPart;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Multipart;
 import jakarta.mail.internet.MimeMessage;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import javax.imageio.ImageIO;
 
 /** A mail server of this process, on loopback, and what it received. */
 public final class TestMailServer implements AutoCloseable {
@@ -169,6 +171,17 @@ public final class TestMailServer implements AutoCloseable {
       } catch (IOException | MessagingException e) {
         throw new AssertionError(e);
       }
+    }
+
+    /** The inline images of a content type, in their order. */
+    public List<BufferedImage> images(String type) throws IOException, MessagingException {
+      List<BufferedImage> images = new ArrayList<>();
+      for (BodyPart part : parts((Multipart) message.getContent()).toList()) {
+        if (isOf(part, type)) {
+          images.add(ImageIO.read(part.getInputStream()));
+        }
+      }
+      return images;
     }
 
     private static BodyPart part(Multipart parts, String type)

@@ -2,14 +2,13 @@ package io.seatkeeper.server.mail;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.mail.MailSettings.Security;
-import io.seatkeeper.server.text.Letterhead;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.auth.authentication.UsernamePasswordCredentials;
 import io.vertx.ext.mail.LoginOption;
+import io.vertx.ext.mail.MailAttachment;
 import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailClientBuilder;
 import io.vertx.ext.mail.MailConfig;
@@ -21,6 +20,7 @@ import java.net.IDN;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -234,14 +234,17 @@ public final class SmtpClient implements AutoCloseable {
     if (!settings.replyTo().isEmpty()) {
       message.addHeader("Reply-To", settings.replyTo());
     }
-    Letterhead letterhead = email.body().letterhead();
-    Bytes logo = letterhead.picture();
-    if (logo != null) {
-      message.setInlineAttachment(
-          AttachmentStream.attachmentOf(Buffer.buffer(logo.toArray()))
-              .setContentType(letterhead.pictureType())
-              .setContentId("<" + EmailBody.LOGO + ">")
-              .setDisposition("inline"));
+    List<MailAttachment> images =
+        email.body().images().stream()
+            .map(
+                image ->
+                    AttachmentStream.attachmentOf(Buffer.buffer(image.content().toArray()))
+                        .setContentType(image.contentType())
+                        .setContentId("<" + image.contentId() + ">")
+                        .setDisposition("inline"))
+            .toList();
+    if (!images.isEmpty()) {
+      message.setInlineAttachment(images);
     }
     return email.pdf() == null
         ? message

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The texts of buyers' emails in one language. */
 public final class EmailTexts {
@@ -56,6 +57,15 @@ public final class EmailTexts {
 
   public String openLinkLabel() {
     return text("mail.open");
+  }
+
+  /** Follows the name of a wheelchair space or a companion seat; empty for other places. */
+  public String accessibilitySuffix(@Nullable String kind) {
+    return kind == null ? "" : " · " + ticketTexts().accessibility(kind);
+  }
+
+  public String qrCodeLabel(String ticket) {
+    return text("ticket.code").replace("{number}", ticket);
   }
 
   public String receiptLinkLabel() {

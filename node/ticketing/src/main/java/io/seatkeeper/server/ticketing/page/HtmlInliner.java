@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.files.ImportMap;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
@@ -20,6 +21,7 @@ import java.util.stream.Collectors;
  * @param policy the Content-Security-Policy that lets it run
  */
 record HtmlInliner(String template, Map<String, String> inlined, String policy) {
+  private static final String ROOT = "<html lang=\"@lang@\"";
   private static final String ENTRY = "<script type=\"module\" id=\"entry\"";
   private static final Pattern ICON = Pattern.compile("(?<=rel=\"icon\" href=\")/page/[\\w.-]+");
   private static final Pattern STYLES =
@@ -60,6 +62,50 @@ record HtmlInliner(String template, Map<String, String> inlined, String policy) 
         FILE.matcher(template)
             .replaceAll(file -> folder + file.group().substring(StaticFiles.PAGE.length()))
             .replace(ENTRY, "<script type=\"module\">@start@</script>\n" + texts + "\n" + ENTRY);
+    return withPolicy(template, inlined);
+  }
+
+  /**
+   * Adds the venue's colors to the styles, and its name and images to the root element, where
+   * scripts read them. Fills {@code @venue@}, and {@code @venue-small@} for pages that crowds load.
+   */
+  HtmlInliner withTheme(PageTheme theme) {
+    Map<String, String> themed = new HashMap<>(inlined);
+    themed.merge("style", theme.css(), String::concat);
+    String attributes =
+        attribute("data-venue", theme.venue())
+            + attribute("data-logo", theme.logo())
+            + attribute("data-header-image", theme.headerImage());
+    return withPolicy(
+        template
+            .replace(ROOT, ROOT + attributes)
+            .replace("@venue@", venueHeader(theme, theme.headerImage()))
+            .replace("@venue-small@", venueHeader(theme, theme.banner())),
+        themed);
+  }
+
+  private static String venueHeader(PageTheme theme, String headerImage) {
+    String name = image("logo", theme.logo()) + PageDocument.escape(theme.venue());
+    String content =
+        image("header-image", headerImage)
+            + (name.isEmpty() ? "" : "<p class=\"house\">" + name + "</p>");
+    return content.isEmpty() ? "" : "<header class=\"venue\">" + content + "</header>";
+  }
+
+  private static String image(String className, String url) {
+    return url.isEmpty()
+        ? ""
+        : "<img"
+            + attribute("class", className)
+            + attribute("src", url)
+            + " alt=\"\" fetchpriority=\"low\">";
+  }
+
+  private static String attribute(String name, String value) {
+    return value.isEmpty() ? "" : " " + name + "=\"" + PageDocument.escape(value) + "\"";
+  }
+
+  private static HtmlInliner withPolicy(String template, Map<String, String> inlined) {
     return new HtmlInliner(
         template,
         Map.copyOf(inlined),

@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.payment.CardForm;
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
 import io.seatkeeper.server.ticketing.page.files.WebLibrary;
@@ -29,6 +30,8 @@ final class PageDocument {
   private final String file;
   private final String texts;
   private final HtmlInliner shipped;
+  private final PageTheme theme;
+  private volatile @Nullable PageDocument lastThemed;
 
   /** A document under {@code /page} whose modules need no texts. */
   PageDocument(LiveReloadFiles liveReload, String file) {
@@ -50,6 +53,28 @@ final class PageDocument {
     this.file = file;
     this.texts = texts;
     this.shipped = HtmlInliner.of(readSource(), folder, texts, PageDocument::shippedFile);
+    this.theme = PageTheme.NONE;
+  }
+
+  private PageDocument(PageDocument plain, PageTheme theme) {
+    this.liveReload = plain.liveReload;
+    this.file = plain.file;
+    this.texts = plain.texts;
+    this.shipped = plain.shipped.withTheme(theme);
+    this.theme = theme;
+  }
+
+  /**
+   * This document with the venue's appearance, built once per change. Take a response's HTML and
+   * security policy from the same result, because the policy has the hash of the styles.
+   */
+  PageDocument withTheme(PageTheme current) {
+    PageDocument themed = lastThemed;
+    if (themed == null || !Objects.equals(themed.theme, current)) {
+      themed = new PageDocument(this, current);
+      lastThemed = themed;
+    }
+    return themed;
   }
 
   /**
@@ -81,10 +106,12 @@ final class PageDocument {
   private HtmlInliner currentInliner() {
     return liveReload.isEnabled()
         ? HtmlInliner.of(
-            readSource(),
-            StaticFiles.PAGE,
-            texts,
-            path -> Objects.requireNonNullElseGet(liveReload.file(path), () -> shippedFile(path)))
+                readSource(),
+                StaticFiles.PAGE,
+                texts,
+                path ->
+                    Objects.requireNonNullElseGet(liveReload.file(path), () -> shippedFile(path)))
+            .withTheme(theme)
         : shipped;
   }
 

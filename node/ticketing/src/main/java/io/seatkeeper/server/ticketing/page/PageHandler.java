@@ -8,6 +8,7 @@ import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.route.CacheHeaders;
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.PageResponses;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +68,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       "There is no queue: continue to the shop.\n".getBytes(UTF_8);
 
   private final LiveReloadFiles liveReload = new LiveReloadFiles();
+  private final Supplier<PageTheme> theme;
   private final PageTexts texts;
   private final PageSalePolicy policy;
   private final PageDocument eventDocument =
@@ -100,6 +103,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
    *     those that are listed
    * @param hasWaitingRoom whether an event has a waiting room; must not block
    * @param mails whether email is enabled
+   * @param theme the venue's current appearance; must not block
    */
   public PageHandler(
       AllowedOrigins origins,
@@ -109,7 +113,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       EventListingSource listings,
       PageTexts texts,
       PageSalePolicy policy,
-      BooleanSupplier mails) {
+      BooleanSupplier mails,
+      Supplier<PageTheme> theme) {
+    this.theme = theme;
     this.origins = origins;
     this.lookup = lookup;
     this.hasWaitingRoom = hasWaitingRoom;
@@ -176,19 +182,19 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     List<String> order = pathSegments(path, ORDER_PATH, 2);
     List<String> ticket = pathSegments(path, ORDER_PATH, 3);
     if (EventListingHandler.servesPath(path)) {
-      listings.respond(request, path);
+      listings.respond(request, path, theme.get());
     } else if (path.equals(LostOrderPage.PATH)) {
       listings.withLegalLinks(
           request,
           legal -> send(request, lostOrderPage.document(), Map.of(), Map.of("legal", legal), null));
     } else if (BOX_OFFICE_PATHS.contains(path)) {
-      send(request, boxOfficeDocument, Map.of());
+      sendDocument(request, boxOfficeDocument, Map.of(), Map.of(), null);
     } else if (path.equals(CARD_TEST)) {
       // Only here may the provider's script run in the box office.
       CardForm cards = policy.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);
-      send(request, boxOfficeDocument, Map.of(), Map.of(), cards);
+      sendDocument(request, boxOfficeDocument, Map.of(), Map.of(), cards);
     } else if (path.equals(DOOR)) {
-      send(request, checkInDocument, Map.of());
+      sendDocument(request, checkInDocument, Map.of(), Map.of(), null);
     } else if (!event.isEmpty()) {
       publicKeyOf(event.getFirst())
           .onComplete(key -> sendEvent(request, event.getFirst(), key.result()));
@@ -205,6 +211,8 @@ public final class PageHandler implements Handler<HttpServerRequest> {
           request,
           ticketDocument,
           Map.of("event", ticket.get(0), "order", ticket.get(1), "ticket", ticket.get(2)));
+    } else if (theme.get().files().get(path) instanceof PageFile image) {
+      PageResponses.sendFile(request, image, origins);
     } else {
       PageResponses.sendText(request, 404, NOT_FOUND);
     }
@@ -365,7 +373,17 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     send(request, document, names, Map.of(), null);
   }
 
+  /** Sends a page for buyers, which has the venue's appearance. */
   private void send(
+      HttpServerRequest request,
+      PageDocument document,
+      Map<String, String> names,
+      Map<String, String> markup,
+      @Nullable CardForm cards) {
+    sendDocument(request, document.withTheme(theme.get()), names, markup, cards);
+  }
+
+  private void sendDocument(
       HttpServerRequest request,
       PageDocument document,
       Map<String, String> names,

@@ -9,6 +9,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.Currency;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The texts of PDF tickets in one language. */
 public final class TicketTexts {
@@ -47,6 +48,15 @@ public final class TicketTexts {
       case "booth" -> text("ticket.booth");
       case "area" -> text("ticket.area");
       default -> text("ticket.seat");
+    };
+  }
+
+  /** Names a wheelchair space or a companion seat; empty for other places. */
+  public String accessibility(@Nullable String kind) {
+    return switch (kind) {
+      case "wheelchair" -> text("ticket.wheelchair");
+      case "companion" -> text("ticket.companion");
+      case null, default -> "";
     };
   }
 

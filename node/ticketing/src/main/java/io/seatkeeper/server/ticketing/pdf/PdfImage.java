@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class PdfImage {
   private static final Logger LOG = LoggerFactory.getLogger(PdfImage.class);
 
-  private static final int CACHED_IMAGES = 8;
+  private static final int CACHED_IMAGES = 64;
   private static final Map<String, Optional<PdfImage>> CACHE = BoundedMap.lru(CACHED_IMAGES);
 
   private final PdfResource resource;

@@ -44,6 +44,11 @@ public final class PdfPage {
     add("m", left, y).add("l", right, y).add("S").add("Q");
   }
 
+  public void fillRectangle(int rgb, float x, float y, float width, float height) {
+    add("q").add("rg", (rgb >> 16) / 255f, ((rgb >> 8) & 0xFF) / 255f, (rgb & 0xFF) / 255f);
+    add("re", x, y, width, height).add("f").add("Q");
+  }
+
   public void drawImage(PdfImage image, float x, float y, float width, float height) {
     if (!images.contains(image)) {
       images.add(image);

@@ -76,7 +76,10 @@ public final class TicketBodies {
           String link,
       @ApiDoc("The same link as an absolute URL.") String url,
       @Nullable TicketPrice price,
-      @Nullable TicketResale resale) {}
+      @Nullable TicketResale resale,
+      @ApiDoc("Marks a wheelchair space or a companion seat; absent for other places.")
+          @FieldLimits(allowed = {"wheelchair", "companion"})
+          @Nullable String accessibility) {}
 
   /** The state of a ticket's return or transfer. */
   @Json
@@ -136,7 +139,9 @@ public final class TicketBodies {
       @ApiDoc("The venue's name.") String house,
       @ApiDoc("Empty if not set.") String street,
       @ApiDoc("Empty if not set.") String town,
-      @ApiDoc("The minimum age; absent for none.") @Nullable Integer ageLimit) {}
+      @ApiDoc("The minimum age; absent for none.") @Nullable Integer ageLimit,
+      @ApiDoc("The picture name of the event's poster; absent for none.")
+          @Nullable String picture) {}
 
   @Json
   @ResponseSchema

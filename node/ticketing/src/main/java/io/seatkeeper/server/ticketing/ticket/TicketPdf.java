@@ -2,6 +2,8 @@ package io.seatkeeper.server.ticketing.ticket;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.appearance.Palette;
+import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
 import io.seatkeeper.server.ticketing.pdf.PdfDocument;
 import io.seatkeeper.server.ticketing.pdf.PdfImage;
@@ -16,6 +18,8 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
@@ -34,7 +38,6 @@ public final class TicketPdf {
   /** The code with its white border. */
   private static final float CODE = 184;
 
-  private static final int BORDER_MODULES = 4;
   private static final float TEXT = WIDTH - 2 * MARGIN - CODE;
 
   private static final float POINTS_A_MILLIMETRE = 72 / 25.4f;
@@ -46,15 +49,21 @@ public final class TicketPdf {
 
   private static final float LOGO_HEIGHT = 22;
   private static final float MAX_LOGO_WIDTH = 88;
+  private static final float MAX_POSTER_WIDTH = 88;
+  private static final float MAX_POSTER_HEIGHT = 121;
+  private static final float ACCESSIBILITY_HEIGHT = 16;
 
   private static final Style NAME = new Style(17, true, 0);
   private static final Style TIME = new Style(12, true, 0);
   private static final Style PLACE = new Style(20, true, 0);
 
   private final TicketTexts texts;
+  private final Function<String, Optional<Thumbnail>> posters;
   private final Letterhead letterhead;
 
-  public TicketPdf(TicketTexts texts, Letterhead letterhead) {
+  public TicketPdf(
+      TicketTexts texts, Letterhead letterhead, Function<String, Optional<Thumbnail>> posters) {
+    this.posters = posters;
     this.texts = texts;
     this.letterhead = letterhead;
   }
@@ -125,15 +134,40 @@ public final class TicketPdf {
       if (bottom > 1) {
         page.drawRule(0, WIDTH, bottom, 0.6f, 4);
       }
-      printEvent(ticket, printLetterhead(top - MARGIN + 8) - 8);
+      if (!letterhead.color().isEmpty()) {
+        page.fillRectangle(
+            Palette.rgb(letterhead.color()), MARGIN / 2, bottom + 20, 6, HEIGHT - 44);
+      }
+      float below = printLetterhead(top - MARGIN + 8) - 8;
+      printEvent(ticket, below, printPoster(ticket, below - 2));
       printSeat(ticket, bottom + MARGIN + 8);
       printQrCode(ticket, WIDTH - MARGIN / 2 - CODE, top - (HEIGHT - CODE) / 2 + 8);
     }
 
     void printOnRoll(Ticket ticket) {
-      float below = printEvent(ticket, printLetterhead(ROLL.getHeight() - ROLL_MARGIN) - 6) - 60;
+      float below = printEvent(ticket, printLetterhead(ROLL.getHeight() - ROLL_MARGIN) - 6, 0) - 60;
       printSeat(ticket, below);
-      printQrCode(ticket, (ROLL.getWidth() - CODE) / 2, below - 6);
+      printQrCode(
+          ticket,
+          (ROLL.getWidth() - CODE) / 2,
+          below - 6 - (ticket.accessibility() == null ? 0 : ACCESSIBILITY_HEIGHT));
+    }
+
+    /** Returns the width that it takes. */
+    private float printPoster(Ticket ticket, float top) {
+      PdfImage poster =
+          Optional.ofNullable(ticket.show().picture())
+              .flatMap(posters)
+              .flatMap(image -> PdfImage.of(image.name(), image.jpeg()))
+              .orElse(null);
+      if (poster == null) {
+        return 0;
+      }
+      float scale =
+          Math.min(MAX_POSTER_WIDTH / poster.width(), MAX_POSTER_HEIGHT / poster.height());
+      float height = poster.height() * scale;
+      page.drawImage(poster, left, top - height, poster.width() * scale, height);
+      return poster.width() * scale + 12;
     }
 
     /** Returns the y coordinate for the next content. */
@@ -154,24 +188,26 @@ public final class TicketPdf {
     }
 
     /** Returns the y coordinate for the next content. */
-    private float printEvent(Ticket ticket, float top) {
+    private float printEvent(Ticket ticket, float top, float indent) {
+      float x = left + indent;
+      float room = width - indent;
       TicketShow show = ticket.show();
       ZoneId zone = ZoneId.of(show.timeZone());
-      float y = writer.wrap(ticket.eventName(), left, top, NAME, width, 2);
-      y = writer.wrap(show.subtitle(), left, y, plain, width, 1) - 4;
+      float y = writer.wrap(ticket.eventName(), x, top, NAME, room, 2);
+      y = writer.wrap(show.subtitle(), x, y, plain, room, 1) - 4;
       Instant starts = parseTime(show.startsAt());
       if (starts != null) {
-        y = writer.wrap(texts.formatStart(starts, zone), left, y, TIME, width, 2);
+        y = writer.wrap(texts.formatStart(starts, zone), x, y, TIME, room, 2);
       }
       Instant doors = parseTime(show.doorsAt());
       if (doors != null) {
-        y = writer.wrap(texts.doorsOpenAt(doors, zone), left, y, plain, width, 1);
+        y = writer.wrap(texts.doorsOpenAt(doors, zone), x, y, plain, room, 1);
       }
       String venue =
           Stream.of(show.house(), show.street(), show.town())
               .filter(part -> !part.isEmpty())
               .collect(Collectors.joining(", "));
-      return writer.wrap(venue, left, y, plain, width, 2);
+      return writer.wrap(venue, x, y, plain, room, 2);
     }
 
     private void printSeat(Ticket ticket, float bottom) {
@@ -209,6 +245,12 @@ public final class TicketPdf {
               .filter(part -> !part.isEmpty())
               .collect(Collectors.joining(" · "));
       writer.write(details, left, bottom, plain, width);
+      writer.write(
+          texts.accessibility(ticket.accessibility()),
+          left,
+          bottom - ACCESSIBILITY_HEIGHT,
+          TIME,
+          width);
     }
 
     private void printQrCode(Ticket ticket, float x, float top) {
@@ -217,8 +259,8 @@ public final class TicketPdf {
         throw new IllegalArgumentException("ticket " + ticket.number() + " is not valid");
       }
       TicketQrCode picture = TicketQrCode.of(digits);
-      float module = CODE / (picture.size() + 2 * BORDER_MODULES);
-      float border = BORDER_MODULES * module;
+      float module = CODE / (picture.size() + 2 * TicketQrCode.BORDER);
+      float border = TicketQrCode.BORDER * module;
       page.fillBars(picture.darkRuns(), x + border, top - border, module);
       String number =
           ticket.test() ? ticket.number() + " · " + texts.testNotice() : ticket.number();

@@ -1,13 +1,24 @@
 package io.seatkeeper.server.ticketing.ticket;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
 import io.seatkeeper.server.ticketing.pdf.PdfPage.Bar;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32;
+import java.util.zip.Deflater;
 
 /** A ticket's code as a QR code, without the white border that it needs. */
 public final class TicketQrCode {
+  /** The width of the white border, in modules. */
+  static final int BORDER = 4;
+
+  private static final long PNG_SIGNATURE = 0x89504E470D0A1A0AL;
+
   private final ByteMatrix modules;
 
   private TicketQrCode(ByteMatrix modules) {
@@ -53,5 +64,51 @@ public final class TicketQrCode {
       path.append('h').append(bar.length()).append("v1h-").append(bar.length()).append('z');
     }
     return path.toString();
+  }
+
+  /**
+   * The code with its border as a PNG of one bit per pixel, in which a module is one byte wide.
+   * Written directly, because every ticket email needs several.
+   */
+  public byte[] png() {
+    int side = size() + 2 * BORDER;
+    ByteBuffer pixels = ByteBuffer.allocate((1 + side) * side * Byte.SIZE);
+    for (int y = -BORDER; y < size() + BORDER; y++) {
+      // The first byte selects no filter.
+      byte[] row = new byte[1 + side];
+      Arrays.fill(row, 1, row.length, (byte) 0xFF);
+      for (int x = 0; y >= 0 && y < size() && x < size(); x++) {
+        row[1 + BORDER + x] = (byte) (modules.get(x, y) == 0 ? 0xFF : 0);
+      }
+      for (int line = 0; line < Byte.SIZE; line++) {
+        pixels.put(row);
+      }
+    }
+    ByteBuffer compressed = ByteBuffer.allocate(pixels.capacity());
+    try (Deflater deflater = new Deflater(Deflater.BEST_SPEED)) {
+      deflater.setInput(pixels.flip());
+      deflater.finish();
+      while (!deflater.finished()) {
+        deflater.deflate(compressed);
+      }
+    }
+    ByteBuffer header =
+        ByteBuffer.allocate(13).putInt(side * Byte.SIZE).putInt(side * Byte.SIZE).put((byte) 1);
+    ByteBuffer png = ByteBuffer.allocate(pixels.capacity());
+    png.putLong(PNG_SIGNATURE);
+    putChunk(png, "IHDR", header.rewind());
+    putChunk(png, "IDAT", compressed.flip());
+    putChunk(png, "IEND", ByteBuffer.allocate(0));
+    byte[] file = new byte[png.position()];
+    png.get(0, file);
+    return file;
+  }
+
+  private static void putChunk(ByteBuffer png, String type, ByteBuffer data) {
+    int start = png.putInt(data.remaining()).position();
+    png.put(type.getBytes(UTF_8)).put(data);
+    CRC32 checksum = new CRC32();
+    checksum.update(png.slice(start, png.position() - start));
+    png.putInt((int) checksum.getValue());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -36,7 +37,8 @@ class LiveReloadFilesTest {
           EventListingSource.NONE,
           new PageTexts(),
           new PageSalePolicy(Providers.builtIn(), false),
-          () -> false);
+          () -> false,
+          () -> PageTheme.NONE);
   @TempDir private Path folder;
   private int port;
 

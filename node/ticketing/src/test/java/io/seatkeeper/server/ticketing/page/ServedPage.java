@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +36,8 @@ final class ServedPage implements AutoCloseable {
             EventListingSource.NONE,
             new PageTexts(),
             new PageSalePolicy(Providers.builtIn(), false),
-            () -> false);
+            () -> false,
+            () -> PageTheme.NONE);
     this.port =
         vertx
             .createHttpServer()

@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +40,8 @@ class TicketPdfTest {
           "Theatre",
           "Main Street 1",
           "Riverton",
-          18);
+          18,
+          null);
 
   private static String code(int object) {
     return new TicketCode(1, object, 0, 2, 0, 3).signed(KEY);
@@ -67,13 +69,15 @@ class TicketPdfTest {
         "/o/gala",
         "http://localhost/o/gala",
         new TicketBodies.TicketPrice(2650, "GBP", 2),
+        null,
         null);
   }
 
   private static ParsedPdf print(String language, Ticket... tickets) throws IOException {
     TicketTexts texts = new TicketTexts(new PageTexts(), language);
     return ParsedPdf.of(
-        new TicketPdf(texts, Letterhead.NONE).print(List.of(tickets), "Ada Lovelace"));
+        new TicketPdf(texts, Letterhead.NONE, _ -> Optional.empty())
+            .print(List.of(tickets), "Ada Lovelace"));
   }
 
   @Test
@@ -156,7 +160,8 @@ class TicketPdfTest {
     logo.setRGB(0, 0, 40, 20, red, 0, 40);
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     ImageIO.write(logo, format, file);
-    Letterhead house = new Letterhead("Theatre", "red." + format, Bytes.copyOf(file.toByteArray()));
+    Letterhead house =
+        new Letterhead("Theatre", "red." + format, Bytes.copyOf(file.toByteArray()), "");
 
     for (int document = 0; document < 2; document++) {
       assertThat(printFour(house).pages())
@@ -169,7 +174,7 @@ class TicketPdfTest {
   @Test
   void shouldPrintWithoutALogoThatIsBroken() throws IOException {
     Letterhead house =
-        new Letterhead("Playhouse", "broken.png", Bytes.copyOf(new byte[] {1, 2, 3}));
+        new Letterhead("Playhouse", "broken.png", Bytes.copyOf(new byte[] {1, 2, 3}), "");
 
     ParsedPdf pdf = printFour(house);
 
@@ -181,7 +186,8 @@ class TicketPdfTest {
     List<Ticket> tickets =
         IntStream.range(0, 4).mapToObj(object -> ticket(object, "Hamlet", "", "C", "1")).toList();
     return ParsedPdf.of(
-        new TicketPdf(new TicketTexts(new PageTexts(), "en"), house).print(tickets, ""));
+        new TicketPdf(new TicketTexts(new PageTexts(), "en"), house, _ -> Optional.empty())
+            .print(tickets, ""));
   }
 
   @Test

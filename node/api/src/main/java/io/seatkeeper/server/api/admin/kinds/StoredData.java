@@ -18,6 +18,7 @@ import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.quarantine.RestoreRecord;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.Appearance;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
@@ -108,6 +109,7 @@ public final class StoredData {
               DraftDrawingStore.KIND,
               PictureStore.KIND,
               OrganiserProfileStore.KIND,
+              Appearance.KIND,
               CustomTextStore.KIND,
               SellerRequests.SELLER,
               ReceiptNumbers.PREFIXES,

@@ -9,8 +9,10 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.replication.ArchiveDamagedException;
+import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Profile;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -24,12 +26,15 @@ import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.appearance.Palette;
+import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/** Stores organisers' public profiles, one document per workspace. */
+/** Stores organisers' public profiles and appearances, one of each per workspace. */
 public final class OrganiserProfileStore {
 
   public static final DocumentKind<Profile> KIND =
@@ -48,15 +53,20 @@ public final class OrganiserProfileStore {
   private static final String NAME = "workspace";
 
   /** A logo goes with every mail, and into every PDF. */
-  private static final int MAX_LOGO_BYTES = 200_000;
+  private static final int MAX_IMAGE_BYTES = 200_000;
 
-  private static final int MAX_LOGO_PIXELS = 2000;
+  private static final int MAX_IMAGE_PIXELS = 2000;
 
   private final DocumentStore<Profile> documents;
+  private final DocumentStore<Appearance> appearances;
   private final PictureStore pictures;
+  private final ThumbnailCache thumbnails;
+  private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-  OrganiserProfileStore(DocumentStore<Profile> documents, PictureStore pictures) {
-    this.documents = documents;
+  OrganiserProfileStore(DocumentStores stores, PictureStore pictures) {
+    this.documents = stores.of(KIND);
+    this.appearances = stores.of(Appearance.KIND);
+    this.thumbnails = new ThumbnailCache(pictures);
     this.pictures = pictures;
   }
 
@@ -74,21 +84,63 @@ public final class OrganiserProfileStore {
             .handle(this::set));
   }
 
+  /** Calls a listener after each change through this node. */
+  public void onChange(Runnable listener) {
+    listeners.add(listener);
+  }
+
+  public ThumbnailCache thumbnails() {
+    return thumbnails;
+  }
+
+  public Profile profile(String workspace) {
+    return documents.get(workspace, NAME).record();
+  }
+
+  public Appearance appearance(String workspace) {
+    return appearances.get(workspace, NAME).record();
+  }
+
   public Letterhead letterhead(String workspace) {
-    Profile profile = documents.get(workspace, NAME).record();
+    return letterhead(profile(workspace), appearance(workspace));
+  }
+
+  public Letterhead letterhead(Profile profile, Appearance appearance) {
     String logo = Objects.requireNonNullElse(profile.logo(), "");
     String name = Objects.requireNonNullElse(profile.name(), "");
+    String color = Objects.requireNonNullElse(appearance.color(), "");
     try {
-      return new Letterhead(name, logo, pictures.readBytes(logo));
+      return new Letterhead(name, logo, pictures.readBytes(logo), color);
     } catch (ArchiveDamagedException _) {
       // A ticket matters more than its logo.
-      return new Letterhead(name, logo, null);
+      return new Letterhead(name, logo, null, color);
+    }
+  }
+
+  public Reply setAppearance(String workspace, Appearance appearance) throws InterruptedException {
+    checkAppearance(workspace, appearance);
+    Reply reply = appearances.store(workspace, NAME, PaperCommand.ANY_REVISION, appearance);
+    listeners.forEach(Runnable::run);
+    return reply;
+  }
+
+  /** Rejects an invalid color or header image. */
+  public void checkAppearance(String workspace, Appearance appearance) {
+    String color = Objects.requireNonNullElse(appearance.color(), "");
+    if (!color.isEmpty() && !Palette.isColor(color)) {
+      throw Problems.invalidValue(
+          "/color", "Enter the color as # and six hexadecimal digits, such as #7a1fa2.");
+    }
+    String image = Objects.requireNonNullElse(appearance.headerImage(), "");
+    checkImage(workspace, image, "/headerImage");
+    if (!image.isEmpty() && thumbnails.find(image, Thumbnail.Size.BANNER).isEmpty()) {
+      throw Problems.invalidValue(
+          "/headerImage", "This picture cannot be read. Save it again as JPEG or PNG.");
     }
   }
 
   private ApiResponse read(Exchange exchange) {
-    Profile profile = documents.get(exchange.credential().workspace(), NAME).record();
-    return ApiResponse.json(200, profile);
+    return ApiResponse.json(200, profile(exchange.credential().workspace()));
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
@@ -96,12 +148,15 @@ public final class OrganiserProfileStore {
     Profile profile = exchange.body(Profile.class);
     checkCountry(profile.country(), "/country");
     String logo = profile.logo();
-    if (logo != null && !logo.isEmpty()) {
-      checkLogo(workspace, logo);
-    }
-    return CommandDispatcher.withCausalToken(
-        ApiResponse.json(200, profile),
-        documents.store(workspace, NAME, PaperCommand.ANY_REVISION, profile));
+    checkImage(workspace, logo, "/logo");
+    // A client that only renames the venue must not remove its logo.
+    Profile stored =
+        logo == null
+            ? new Profile(profile.name(), profile(workspace).logo(), profile.country())
+            : profile;
+    Reply reply = documents.store(workspace, NAME, PaperCommand.ANY_REVISION, stored);
+    listeners.forEach(Runnable::run);
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, stored), reply);
   }
 
   /**
@@ -118,26 +173,34 @@ public final class OrganiserProfileStore {
     }
   }
 
-  private void checkLogo(String workspace, String logo) {
-    Bytes bytes = pictures.contains(workspace, logo) ? pictures.readBytes(logo) : null;
+  /**
+   * Rejects an unsuitable logo or header image.
+   *
+   * @param place its JSON pointer
+   */
+  public void checkImage(String workspace, @Nullable String image, String place) {
+    if (image == null || image.isEmpty()) {
+      return;
+    }
+    Bytes bytes = pictures.contains(workspace, image) ? pictures.readBytes(image) : null;
     if (bytes == null) {
-      throw invalidLogo("There is no such picture. Upload it with POST /v1/pictures first.");
+      throw Problems.invalidValue(
+          place, "There is no such picture. Upload it with POST /v1/pictures first.");
     }
     PictureSize size =
-        logo.endsWith(".png")
+        image.endsWith(".png")
             ? PictureSize.ofPng(bytes.toArray())
-            : logo.endsWith(".jpeg") ? PictureSize.ofJpeg(bytes.toArray()) : null;
+            : image.endsWith(".jpeg") ? PictureSize.ofJpeg(bytes.toArray()) : null;
     if (size == null) {
-      throw invalidLogo(
-          "Tickets support only JPEG and PNG pictures. Save it in one of these formats.");
+      throw Problems.invalidValue(
+          place,
+          "Tickets and emails support only JPEG and PNG pictures. Save it in one of these"
+              + " formats.");
     }
-    if (bytes.length() > MAX_LOGO_BYTES
-        || Math.max(size.width(), size.height()) > MAX_LOGO_PIXELS) {
-      throw invalidLogo("A logo can be at most 200 KB and 2,000 pixels per side. Make it smaller.");
+    if (bytes.length() > MAX_IMAGE_BYTES
+        || Math.max(size.width(), size.height()) > MAX_IMAGE_PIXELS) {
+      throw Problems.invalidValue(
+          place, "The picture can be at most 200 KB and 2,000 pixels per side. Make it smaller.");
     }
-  }
-
-  private static RuntimeException invalidLogo(String sentence) {
-    return Problems.invalidValue("/logo", sentence);
   }
 }

@@ -193,7 +193,7 @@ final class RegistrationLinkSender implements AutoCloseable {
             .withLetterhead(profiles.letterhead(link.event().workspace()))
             .paragraph(emailTexts.greeting(""))
             .paragraph(emailTexts.queueIntro(name))
-            .link(emailTexts.queueLinkLabel(), link.toUrl(secret))
+            .button(emailTexts.queueLinkLabel(), link.toUrl(secret))
             .paragraph(emailTexts.queueIgnoreHint());
     String id = UUID.randomUUID() + now.from().substring(now.from().lastIndexOf('@'));
     EmailMessage email =

@@ -13,6 +13,7 @@ import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -138,5 +139,10 @@ public final class ContactMails {
   /** The seat or the standing places of a line, as in emails to buyers. */
   public static String formatPlace(OrderBodies.Line line, EmailTexts words) {
     return UnticketedEmails.formatPlace(line, words);
+  }
+
+  /** Adds a ticket's QR code, as in emails to buyers. */
+  public static void addQrCode(EmailBody body, Ticket ticket, EmailTexts words) {
+    TicketEmails.addQrCode(body, ticket, false, words);
   }
 }

@@ -2,18 +2,26 @@ package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
+import io.seatkeeper.server.api.inventory.shows.ThumbnailCache;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 
 /**
- * Gives emails to buyers the organiser's name and logo, and the seller's contact and legal links.
+ * Gives emails to buyers the venue's appearance, the event's poster, and the seller's contact and
+ * legal links.
  */
 public record EmailBranding(OrganiserProfileStore profiles, SellerEndpoints sellers) {
   void apply(EmailBody body, String workspace, EmailTexts texts) {
     Seller seller = sellers.sellerOf(workspace);
     Letterhead house = profiles.letterhead(workspace);
+    ThumbnailCache thumbnails = profiles.thumbnails();
+    thumbnails
+        .find(profiles.appearance(workspace).headerImage(), Thumbnail.Size.BANNER)
+        .ifPresent(body::setBanner);
+    body.attachPoster(thumbnails::poster);
     body.withLetterhead(house)
         .footer(house.name().equals(seller.name()) ? null : seller.name())
         .footer(seller.contact())

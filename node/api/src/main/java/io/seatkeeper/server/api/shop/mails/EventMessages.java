@@ -24,7 +24,6 @@ import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +44,6 @@ public final class EventMessages {
 
   /** The kind of a message's emails is this prefix and its id. */
   private static final String KIND = "message-";
-
-  private static final Pattern BLANK_LINE = Pattern.compile("\\n\\s*\\n");
 
   private final DocumentStore<Stored> store;
   private final EmailBranding branding;
@@ -158,7 +155,8 @@ public final class EventMessages {
       String event, String text, String buyer, String link, EmailTexts words) {
     EmailBody body =
         new EmailBody().title(event).paragraph(words.greeting(GreetingName.sanitise(buyer)));
-    BLANK_LINE.splitAsStream(text.replace("\r\n", "\n")).forEach(body::paragraph);
-    return body.button(words.confirmLinkLabel(), link).footer(words.messageReason(event));
+    return body.markdown(text)
+        .button(words.confirmLinkLabel(), link)
+        .footer(words.messageReason(event));
   }
 }

@@ -22,6 +22,7 @@ import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
 import io.seatkeeper.server.ticketing.ticket.TicketPdf;
+import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
 import io.vertx.core.buffer.Buffer;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 final class TicketEmails {
   /** Larger orders get only a link, because mail servers reject large emails. */
   private static final int MAX_ATTACHED = 100;
+
+  /** More codes are easier to show from the PDF or the order page. */
+  private static final int MAX_INLINE_CODES = 6;
 
   private final TicketService tickets;
   private final OrderEventDetails orderEventDetails;
@@ -97,6 +101,15 @@ final class TicketEmails {
     }
   }
 
+  /** The poster of the event in an email's title; null for none. */
+  static @Nullable String posterOf(List<EventDescription> events, String title) {
+    return events.stream()
+        .filter(event -> event.name().equals(title))
+        .findFirst()
+        .map(event -> event.show().picture())
+        .orElse(null);
+  }
+
   /** The start times that an email about these events names. */
   static Map<String, String> startTimes(List<EventDescription> shows) {
     return shows.stream()
@@ -143,6 +156,40 @@ final class TicketEmails {
     return String.join("\n", lines);
   }
 
+  /** A ticket's place, with its type unless that repeats the place. */
+  static String formatTicket(Ticket ticket, EmailTexts words) {
+    String named = words.formatPlace(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
+    String place = named.isEmpty() ? ticket.label() : named;
+    String type = ticket.ticketTypeName();
+    return place
+        + (type.isEmpty() || type.equals(place) ? "" : " (" + type + ")")
+        + words.accessibilitySuffix(ticket.accessibility());
+  }
+
+  /** Adds nothing for a ticket that is no longer valid. */
+  static void addQrCode(EmailBody body, Ticket ticket, boolean withEvent, EmailTexts words) {
+    String code = ticket.code();
+    if (code == null) {
+      return;
+    }
+    TicketTexts texts = words.ticketTexts();
+    List<String> heading = new ArrayList<>();
+    if (withEvent) {
+      heading.add(ticket.eventName());
+      String start = ticket.show().startsAt();
+      if (start != null) {
+        heading.add(
+            texts.formatStart(
+                OffsetDateTime.parse(start).toInstant(), ZoneId.of(ticket.show().timeZone())));
+      }
+    }
+    heading.add(formatTicket(ticket, words));
+    body.qrCode(
+        TicketQrCode.of(code).png(),
+        String.join(" · ", heading),
+        words.qrCodeLabel(ticket.number()) + (ticket.test() ? " · " + texts.testNotice() : ""));
+  }
+
   private final class DraftBuilder {
     private final OrderService.LoadedOrder found;
     private final Buyer buyer;
@@ -165,7 +212,8 @@ final class TicketEmails {
       this.orderTickets = orderTickets;
       this.page = page;
       this.shows = shows;
-      body.title(orderTickets.eventName()).paragraph(OrderEmailComposer.greeting(buyer, words));
+      body.title(orderTickets.eventName(), posterOf(shows, orderTickets.eventName()))
+          .paragraph(OrderEmailComposer.greeting(buyer, words));
     }
 
     EmailDraft draftTickets() {
@@ -180,7 +228,7 @@ final class TicketEmails {
               ? ""
               : words.paidNotice(
                   order.total(), order.currency(), PriceBodies.currencyDecimals(order.currency())));
-      addLinks(pdf != null);
+      addTicketsAndLinks();
       // It says nothing of refunds, which are therefore still news.
       NotifiedState notifiedState =
           new NotifiedState(
@@ -211,16 +259,17 @@ final class TicketEmails {
       ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
       body.paragraph(
           resold
-              ? words.resoldNotice(orderTickets.order()) + " " + resale.remainingTicketsIntro()
+              ? words.resoldNotice(orderTickets.order()) + " " + money
               : words.updatedIntro(orderTickets.order()));
+      body.paragraph(resold ? resale.remainingTicketsIntro() : "");
       shows.forEach(
           show -> body.panel(formatEvent(show, words.ticketTexts()) + "\n" + formatPlaces(show)));
-      body.paragraph(money)
+      body.paragraph(resold ? "" : money)
           .paragraph(order.refundDue() > 0 ? UnticketedEmails.refundMethodText(order, words) : "");
       body.paragraph(order.owed() == 0 ? "" : words.owedNotice(order.owed(), currency, digits));
       Buffer pdf = renderPdf();
       body.paragraph(pdf == null ? "" : words.pdfAttachedNote());
-      addLinks(pdf != null);
+      addTicketsAndLinks();
       return new EmailDraft(
           resold ? resale.soldSubject() : words.updatedSubject(orderTickets.eventName()),
           body,
@@ -231,11 +280,7 @@ final class TicketEmails {
     private String formatPlaces(EventDescription show) {
       return orderTickets.tickets().stream()
           .filter(ticket -> ticket.event().equals(show.event()))
-          .map(
-              ticket ->
-                  ticket.ticketTypeName().isEmpty()
-                      ? formatPlace(ticket)
-                      : formatPlace(ticket) + " (" + ticket.ticketTypeName() + ")")
+          .map(ticket -> formatTicket(ticket, words))
           .collect(Collectors.groupingBy(line -> line, LinkedHashMap::new, Collectors.counting()))
           .entrySet()
           .stream()
@@ -298,38 +343,23 @@ final class TicketEmails {
       return orderTickets.tickets().isEmpty() || orderTickets.tickets().size() > MAX_ATTACHED
           ? null
           : Buffer.buffer(
-              new TicketPdf(words.ticketTexts(), tickets.letterhead(found.event()))
+              new TicketPdf(words.ticketTexts(), tickets.letterhead(found.event()), tickets::poster)
                   .print(orderTickets.tickets(), GreetingName.sanitise(buyer.name())));
     }
 
-    private void addLinks(boolean each) {
+    private void addTicketsAndLinks() {
       body.button(words.openLinkLabel(), page);
+      if (orderTickets.tickets().size() <= MAX_INLINE_CODES) {
+        orderTickets.tickets().forEach(ticket -> addQrCode(body, ticket, shows.size() > 1, words));
+      }
       if (!found.order().isFree()) {
-        body.link(words.receiptLinkLabel(), ReceiptService.pageLink(page));
+        body.footerLink(words.receiptLinkLabel(), ReceiptService.pageLink(page));
       }
       if (shows.size() == 1 && shows.getFirst().show().startsAt() != null) {
-        body.link(
+        body.footerLink(
             words.calendarLinkLabel(),
             settings.pages() + "/e/" + shows.getFirst().event() + "/show.ics");
       }
-      if (each && orderTickets.tickets().size() > 1) {
-        body.paragraph(words.ticketLinksIntro());
-        orderTickets
-            .tickets()
-            .forEach(
-                ticket ->
-                    body.link(
-                        ticket.kind().equals("area")
-                            ? words.ticketTexts().ticket() + " " + ticket.number()
-                            : formatPlace(ticket),
-                        ticket.url()));
-      }
-    }
-
-    private String formatPlace(Ticket ticket) {
-      String place =
-          words.formatPlace(ticket.kind(), ticket.section(), ticket.row(), ticket.seat());
-      return place.isEmpty() ? ticket.label() : place;
     }
   }
 }

@@ -49,12 +49,12 @@ final class UnticketedEmails {
       return null;
     }
     Order document = found.toBody(settings.pages());
+    List<EventDescription> shows = eventsOf(found);
     EmailBody body =
         new EmailBody()
-            .title(document.eventName())
+            .title(document.eventName(), TicketEmails.posterOf(shows, document.eventName()))
             .paragraph(OrderEmailComposer.greeting(buyer, texts));
     TicketEmails.addCancelledDates(body, orderEventDetails, found, texts);
-    List<EventDescription> shows = eventsOf(found);
     boolean showChanged = email.kind().equals(NotificationService.CHANGED);
     boolean reminds = email.kind().equals(NotificationService.PAYMENT_REMINDER);
     if (showChanged) {
@@ -99,7 +99,10 @@ final class UnticketedEmails {
   private static String formatPlaces(Order order, EventDescription show, EmailTexts texts) {
     return order.lines().stream()
         .filter(line -> line.event().equals(show.event()))
-        .map(line -> formatPlace(line, texts))
+        .map(
+            line ->
+                formatPlace(line, texts)
+                    + texts.accessibilitySuffix(show.accessibilityOf(line.label())))
         .collect(Collectors.joining("\n"));
   }
 

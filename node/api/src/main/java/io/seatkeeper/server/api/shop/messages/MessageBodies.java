@@ -18,7 +18,8 @@ public final class MessageBodies {
   @ApiDoc
   public record NewMessage(
       @ApiDoc("The email's subject.") @FieldLimits(min = 1, max = SUBJECT) String subject,
-      @ApiDoc("Plain text. A blank line starts a new paragraph.") @FieldLimits(min = 1, max = TEXT)
+      @ApiDoc("Text, with Markdown for headings, lists, bold, italics and links.")
+          @FieldLimits(min = 1, max = TEXT)
           String text,
       @ApiDoc(
               "The most emails an hour, so that your mail provider's limit leaves room for tickets;"
@@ -31,7 +32,8 @@ public final class MessageBodies {
   @ApiDoc
   public record MessageDraft(
       @ApiDoc("The email's subject.") @FieldLimits(min = 1, max = SUBJECT) String subject,
-      @ApiDoc("Plain text. A blank line starts a new paragraph.") @FieldLimits(min = 1, max = TEXT)
+      @ApiDoc("Text, with Markdown for headings, lists, bold, italics and links.")
+          @FieldLimits(min = 1, max = TEXT)
           String text,
       @ApiDoc("The language of the greeting and the footer; defaults to English.")
           @FieldLimits(allowed = {"de", "en", "es", "fr", "it"})
@@ -46,7 +48,7 @@ public final class MessageBodies {
       @ApiDoc("The number of addresses that would get it now.") int recipients,
       @ApiDoc("The email's subject.") String subject,
       @ApiDoc("The email's text part.") String text,
-      @ApiDoc("The email's HTML part.") String html) {}
+      @ApiDoc("The email's HTML part, with its images as data URLs.") String html) {}
 
   @Json
   @ResponseSchema

@@ -181,7 +181,7 @@ final class MessageEndpoints {
     }
     int recipients = delivery.audience(event, "", Long.MAX_VALUE).size();
     return ApiResponse.json(
-        200, new MessagePreview(recipients, subject, body.plainText(), body.html(language)));
+        200, new MessagePreview(recipients, subject, body.plainText(), body.previewHtml(language)));
   }
 
   private MailSettings requireMailServer(EventMetadata event) {

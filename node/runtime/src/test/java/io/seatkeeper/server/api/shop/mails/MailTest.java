@@ -65,7 +65,9 @@ class MailTest {
         .contains("Guten Tag Zoë Müller,", order.order())
         .contains(PAGES + "/o/paid/" + order.order() + "?key=" + order.key())
         .contains(PAGES + "/o/paid/" + order.order() + "/receipt?key=" + order.key());
-    assertThat(letter.text("text/html")).contains("Zoë Müller").doesNotContain("<img", "src=");
+    assertThat(letter.text("text/html"))
+        .contains("Zoë Müller")
+        .doesNotContainPattern("src=(?!\"cid:)");
     assertThat(letter.pdf().codes())
         .hasSize(2)
         .allSatisfy(code -> assertThat(tickets.body()).contains(code));
