@@ -1,6 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { language } from './language.js';
+import './mail-preview.js';
 import { WishOnce, eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
@@ -9,7 +10,7 @@ import { textsOf } from './texts.js';
 
 /**
  * @typedef {{id: string, subject: string, createdAt: string, state: string, recipients: number, sent: number, failed: number}} Message
- * @typedef {{recipients: number, subject: string, text: string}} Preview
+ * @typedef {{recipients: number, subject: string, html: string}} Preview
  */
 
 const text = textsOf('audience');
@@ -22,7 +23,7 @@ export class OfficeAudience extends OfficePart {
 
   static styles = [office, css`
     textarea { height: 170px; padding: 10px 12px; line-height: 1.45; resize: vertical; }
-    pre { max-height: 45dvh; margin: 0; padding: 14px 16px; overflow: auto; border-radius: 12px; background: var(--raised); font: inherit; white-space: pre-wrap; overflow-wrap: anywhere; }
+    mail-preview { max-height: 58dvh; }
     dialog { width: 560px; max-width: calc(100vw - 24px); }
     ul { display: grid; gap: 14px; margin: 0; padding: 0; list-style: none; }
     li { display: grid; gap: 4px; overflow-wrap: anywhere; }
@@ -108,12 +109,13 @@ export class OfficeAudience extends OfficePart {
     const { preview } = this;
     return html`<form class="card stack" id="message" @submit=${this.look}><div><h2>${text('write')}</h2><p class="hint">${text('writeHint')}</p></div>
         <label>${text('subject')} <input id="subject" required maxlength="200" autocomplete="off"></label>
-        <label>${text('text')} <textarea id="text" required maxlength="4000"></textarea></label>
+        <label>${text('text')} <small>${text('textHint')}</small><textarea id="text" required maxlength="4000"></textarea></label>
         <div class="fields"><label>${text('perHour')} <small>${text('perHourHint')}</small><input id="per-hour" type="number" min="1" max="1000000"></label>
           <label>${text('testTo')} <input id="test-to" type="email" maxlength="254" autocomplete="email"></label></div>
         <div class="line"><button class="go" id="preview" ?disabled=${this.busy}>${text('preview')}</button>
           <button type="button" class="plain" id="send-test" ?disabled=${this.busy} @click=${this.sendTest}>${text('sendTest')}</button></div></form>
-      <dialog id="previewing" aria-labelledby="previewed">${preview ? html`<div class="stack"><h2 id="previewed">${preview.subject}</h2><pre tabindex="0">${preview.text}</pre>
+      <dialog id="previewing" aria-labelledby="previewed">${preview ? html`<div class="stack"><h2 id="previewed">${preview.subject}</h2>
+        <mail-preview tabindex="0" role="group" aria-labelledby="previewed" .html=${preview.html}></mail-preview>
         <div class="line"><button class="go" id="send" ?disabled=${preview.recipients === 0} @click=${this.send}>${text('sendTo', { count: preview.recipients })}</button>
           <button class="plain" autofocus @click=${() => this.field('previewing').close()}>${text('edit')}</button></div></div>` : nothing}</dialog>`;
   }

@@ -13,12 +13,12 @@ const QUALITIES = [0.85, 0.7, 0.55];
  * Has the node keep the picture of a file, and answers its name; nothing where the part has said why not.
  * @param {import('./office-part.js').OfficePart} part
  * @param {File | undefined} file
- * @param {number} side the most points that a side may have
+ * @param {{read?: (file: Blob) => Promise<ImageBitmap>, maxBytes?: number}} format
  * @returns {Promise<string | undefined>}
  */
-export async function storePicture(part, file, side = Infinity) {
+export async function storePicture(part, file, { read = createImageBitmap, maxBytes = MOST_BYTES } = {}) {
   return file && part.attempt(async () => {
-    const picture = await scaled(file, side);
+    const picture = await read(file).then((bitmap) => scaled(bitmap, maxBytes), () => null);
     if (!picture) {
       part.say(text('noPicture', { file: file.name }), 'warn');
       return undefined;
@@ -29,21 +29,17 @@ export async function storePicture(part, file, side = Infinity) {
 }
 
 /**
- * The picture of a file with at most 300 KB; null when the browser cannot read it.
- * @param {Blob} file
- * @param {number} side
+ * A JPEG within a size limit.
+ * @param {ImageBitmap} picture
+ * @param {number} maxBytes
  * @returns {Promise<Blob | null>}
  */
-async function scaled(file, side) {
-  const picture = await createImageBitmap(file).catch(() => null);
-  if (!picture) {
-    return null;
-  }
+async function scaled(picture, maxBytes) {
   let smallest = null;
   for (const width of WIDTHS) {
     for (const quality of QUALITIES) {
-      smallest = await drawn(picture, Math.min(width, picture.width, side, Math.round((side * picture.width) / picture.height)), quality);
-      if (smallest && smallest.size <= MOST_BYTES) {
+      smallest = await drawn(picture, Math.min(width, picture.width), quality);
+      if (smallest && smallest.size <= maxBytes) {
         return smallest;
       }
     }
@@ -67,6 +63,7 @@ function drawn(picture, width, quality) {
   if (ink) {
     ink.fillStyle = '#fff';
     ink.fill();
+    ink.imageSmoothingQuality = 'high';
     ink.drawImage(picture, 0, 0, canvas.width, canvas.height);
   }
   return new Promise((resolve) => {
