@@ -22,6 +22,7 @@ import './office-sidebar.js';
 import './office-staff.js';
 import './setup-card-test.js';
 import './setup-connections.js';
+import './office-appearance.js';
 import './setup-profile.js';
 import './setup-real.js';
 import { LaterModule } from './later-module.js';
@@ -305,6 +306,8 @@ export class BoxOffice extends OfficePart {
         return html`<office-find .desk=${this.desk}></office-find>`;
       case 'books':
         return html`<office-books .desk=${this.desk}></office-books>`;
+      case 'appearance':
+        return html`<office-appearance .desk=${this.desk}></office-appearance>`;
       case 'profile':
         return html`<setup-profile .desk=${this.desk}></setup-profile>`;
       case 'connections':

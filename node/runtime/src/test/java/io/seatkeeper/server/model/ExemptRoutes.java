@@ -13,6 +13,7 @@ final class ExemptRoutes {
           "POST /v1/events/{event}/labels",
           "POST /v1/events/{event}/prices",
           "POST /v1/drawings/preview",
+          "POST /v1/appearance/previews",
           "POST /v1/door",
           "POST /v1/events/{event}/messages/previews",
           // They operate the nodes, and know no orders.

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.List;
 
 /** Changes beside the sale. Each must take effect, and leave the ledger's orders alone. */
@@ -20,7 +21,10 @@ final class Housekeeping {
     Event event = run.popular();
     String owner = event.workspace.owner();
     String name = run.unique("house");
+    String color = "#" + HexFormat.of().toHexDigits(name.hashCode(), 6);
+    run.change(owner, "PUT /v1/appearance", JsonObject.of("color", color));
     run.change(owner, "PUT /v1/profile", JsonObject.of("name", name));
+    requireShown(run, event, "/v1/appearance", color, true);
     requireShown(run, event, "/v1/profile", name, true);
     run.change(
         owner,

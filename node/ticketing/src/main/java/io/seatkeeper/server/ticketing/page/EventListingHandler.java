@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.exchange.OwnOrigin;
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.files.PageResponses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -54,7 +55,7 @@ final class EventListingHandler {
         && path.length() > EVENT.length() + EVENT_CALENDAR.length();
   }
 
-  void respond(HttpServerRequest request, String path) {
+  void respond(HttpServerRequest request, String path, PageTheme theme) {
     withListings(
         isEventCalendar(path) ? source.listings() : source.listingsOfAllCells(),
         list -> {
@@ -85,11 +86,12 @@ final class EventListingHandler {
             request.response().setStatusCode(302).putHeader(HttpHeaders.LOCATION, BOX_OFFICE);
             send(request, "text/plain; charset=utf-8", SEE_BOX_OFFICE);
           } else {
-            request.response().putHeader("content-security-policy", page.securityPolicy());
+            request.response().putHeader("content-security-policy", page.securityPolicy(theme));
             send(
                 request,
                 "text/html; charset=utf-8",
                 page.html(
+                    theme,
                     shows,
                     EventListingQuery.parse(request.query()),
                     texts,

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +20,11 @@ final class EventListingPage {
   }
 
   /** The search is a plain form. */
-  String securityPolicy() {
-    return document.securityPolicy(null).replace("form-action 'none'", "form-action 'self'");
+  String securityPolicy(PageTheme theme) {
+    return document
+        .withTheme(theme)
+        .securityPolicy(null)
+        .replace("form-action 'none'", "form-action 'self'");
   }
 
   /**
@@ -30,6 +34,7 @@ final class EventListingPage {
    * @param find the link to where buyers find their orders; empty for none
    */
   byte[] html(
+      PageTheme theme,
       List<PublicEventListing> all,
       EventListingQuery requested,
       PageTexts texts,
@@ -51,21 +56,22 @@ final class EventListingPage {
             + pageLinks(query, matching.size(), words);
     PublicEventListing.Branding letterhead = all.getFirst().letterhead();
     String title = texts.text(language, "shows.title");
-    return document.html(
-        texts,
-        language,
-        Map.of("title", letterhead.name().isEmpty() ? title : letterhead.name() + " · " + title),
-        Map.of(
-            "head",
-            StructuredEventData.jsonLdScript(shows, origin),
-            "house",
-            letterhead(letterhead),
-            "items",
-            items,
-            "legal",
-            all.getFirst().legal().html(texts, language),
-            "find",
-            find));
+    return document
+        .withTheme(theme)
+        .html(
+            texts,
+            language,
+            Map.of(
+                "title", letterhead.name().isEmpty() ? title : letterhead.name() + " · " + title),
+            Map.of(
+                "head",
+                StructuredEventData.jsonLdScript(shows, origin),
+                "items",
+                items,
+                "legal",
+                all.getFirst().legal().html(texts, language),
+                "find",
+                find));
   }
 
   private static String searchForm(EventListingQuery query, EventListingTexts words) {
@@ -97,17 +103,6 @@ final class EventListingPage {
                     PageDocument.escape(query.pageUrl(page + 1)),
                     PageDocument.escape(words.text("shows.later"))));
     return links.isEmpty() ? "" : "<nav>" + links + "</nav>";
-  }
-
-  private static String letterhead(PublicEventListing.Branding letterhead) {
-    String logo =
-        letterhead.logo().isEmpty()
-            ? ""
-            : "<img src=\"/v1/pictures/%s\" alt=\"\">"
-                .formatted(PageDocument.escape(letterhead.logo()));
-    return logo.isEmpty() && letterhead.name().isEmpty()
-        ? ""
-        : "<p class=\"house\">" + logo + PageDocument.escape(letterhead.name()) + "</p>";
   }
 
   private static String renderItems(List<PublicEventListing> shows, EventListingTexts showTexts) {

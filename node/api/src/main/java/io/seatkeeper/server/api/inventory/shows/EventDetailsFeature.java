@@ -20,7 +20,7 @@ public final class EventDetailsFeature extends ApiFeature {
     EventSchedule eventSchedule = new EventSchedule(eventDetails.documents());
     cancellations = new EventCancellationStore(context.stores());
     pictures = new PictureStore(context.catalogue(), context.dispatcher(), context.time());
-    profiles = new OrganiserProfileStore(context.stores().of(OrganiserProfileStore.KIND), pictures);
+    profiles = new OrganiserProfileStore(context.stores(), pictures);
     listings =
         new EventListingCache(
             context.catalogue(),

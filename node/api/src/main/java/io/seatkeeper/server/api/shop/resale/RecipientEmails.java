@@ -19,6 +19,7 @@ import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.ticketing.ticket.ResaleTexts;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -38,7 +39,8 @@ record RecipientEmails(
   private static final int MAX_LINKS = 100;
 
   /** A valid ticket or an invitation, with the path of its page. */
-  private record Link(String event, String number, Transfer transfer, String path) {}
+  private record Link(
+      String event, String number, Transfer transfer, String path, OrderTicket ticket) {}
 
   @Override
   public @Nullable Draft compose(Waiting mail, String pages) {
@@ -79,12 +81,17 @@ record RecipientEmails(
     ResaleTexts resale = new ResaleTexts(words, event.name());
     EmailBody body =
         new EmailBody()
-            .title(event.name())
+            .title(event.name(), event.show().picture())
             .paragraph(words.greeting(GreetingName.sanitise(recipient.nameOrEmpty())));
     if (link == null) {
       return draftTicketEnded(kind, recipient, event, resale, body);
     }
-    String facts = ContactMails.formatEvent(event, words) + "\n" + link.transfer.displayedLabel();
+    Ticket ticket = transfers.ticketForEmail(link.ticket);
+    String facts =
+        ContactMails.formatEvent(event, words)
+            + "\n"
+            + link.transfer.displayedLabel()
+            + words.accessibilitySuffix(ticket.accessibility());
     if (kind.equals(TransferService.INVITATION)) {
       body.paragraph(resale.transfer(link.transfer.sender()))
           .panel(facts)
@@ -108,6 +115,10 @@ record RecipientEmails(
           default -> new Wording(words.ticketsSubject(event.name()), resale.transferReceived());
         };
     body.paragraph(text.introduction).panel(facts).button(words.openLinkLabel(), pages + link.path);
+    // Until the transfer is accepted, the code is the sender's.
+    if (link.transfer.link() != null) {
+      ContactMails.addQrCode(body, ticket, words);
+    }
     List<Link> all =
         linksOfAddress(stored).stream()
             .filter(each -> each.event.equals(link.event) && each.transfer.link() != null)
@@ -209,6 +220,7 @@ record RecipientEmails(
         ticket.order().event().key(),
         recipient.reference() + "-" + ticket.held().number(),
         transfer,
-        Objects.requireNonNullElse(transfer.link(), invitation));
+        Objects.requireNonNullElse(transfer.link(), invitation),
+        ticket);
   }
 }

@@ -40,6 +40,7 @@ import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
@@ -323,6 +324,11 @@ final class TransferService {
         .stream()
         .findFirst()
         .orElse(null);
+  }
+
+  Ticket ticketForEmail(OrderTicket ticket) {
+    return tickets.ticketForEmail(
+        ticket.order().event(), ticket.order().order().reference(), ticket.place());
   }
 
   Transfer describe(LoadedOrder order, Recipient recipient) {

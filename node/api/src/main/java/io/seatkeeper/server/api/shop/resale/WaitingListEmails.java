@@ -38,7 +38,10 @@ record WaitingListEmails(
     EmailTexts words = new EmailTexts(texts, stored.contact().language());
     EventDescription details = service.eventDetails(event);
     ResaleTexts resale = new ResaleTexts(words, details.name());
-    EmailBody body = new EmailBody().title(details.name()).paragraph(words.greeting(""));
+    EmailBody body =
+        new EmailBody()
+            .title(details.name(), details.show().picture())
+            .paragraph(words.greeting(""));
     String link = pages + service.entryLink(event, id);
     if (mail.mail().kind().equals(WaitingListService.CONFIRMATION_MAIL)) {
       body.paragraph(resale.waitingConfirm())

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
+import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
@@ -31,7 +32,14 @@ public record OrderEventDetails(
       String name,
       TicketShow show,
       long revision,
-      @Nullable CalledOff cancellation) {}
+      @Nullable CalledOff cancellation,
+      Venue venue) {
+    /** Marks a wheelchair space or a companion seat, as on a ticket; null for other places. */
+    public @Nullable String accessibilityOf(String label) {
+      int object = venue.indexOf(label);
+      return object < 0 ? null : TicketEventDetails.accessibilityOf(venue.object(object));
+    }
+  }
 
   /** Omits events that no longer exist. */
   public List<EventDescription> describe(EventMetadata near, Collection<Integer> events) {
@@ -50,6 +58,7 @@ public record OrderEventDetails(
         event.name(),
         event.toTicketShow(stored.record()),
         eventDetails.documents().editionOf(stored),
-        cancellations.find(workspace, event.key()));
+        cancellations.find(workspace, event.key()),
+        event.venue());
   }
 }

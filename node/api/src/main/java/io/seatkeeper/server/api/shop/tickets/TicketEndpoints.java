@@ -82,7 +82,8 @@ public final class TicketEndpoints {
     }
     String language = Objects.requireNonNullElse(exchange.query("lang"), "en");
     byte[] paper =
-        new TicketPdf(new TicketTexts(texts, language), service.letterhead(exchange))
+        new TicketPdf(
+                new TicketTexts(texts, language), service.letterhead(exchange), service::poster)
             .print(tickets.tickets(), service.buyerName(exchange, tickets), isRollPaper(exchange));
     return ApiResponse.of(200, "application/pdf", paper)
         .withHeader("content-disposition", "inline; filename=\"tickets.pdf\"");

@@ -60,6 +60,10 @@ record TicketEventDetails(
     return begins ? label.substring(beginning.length() + 1) : label;
   }
 
+  static @Nullable String accessibilityOf(VenueObject drawn) {
+    return drawn.accessible() ? "wheelchair" : drawn.companion() ? "companion" : null;
+  }
+
   String categoryName(int object) {
     return venue.categories().get(venue.object(object).category()).label();
   }
@@ -88,7 +92,8 @@ record TicketEventDetails(
         place == null ? venue.name() : place.name(),
         place == null ? "" : orEmpty(place.street()),
         place == null ? "" : orEmpty(place.town()),
-        details.ageLimit() == null || details.ageLimit() == 0 ? null : details.ageLimit());
+        details.ageLimit() == null || details.ageLimit() == 0 ? null : details.ageLimit(),
+        details.picture());
   }
 
   private static String orEmpty(@Nullable String text) {

@@ -31,6 +31,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketPrice;
@@ -216,6 +217,17 @@ public final class TicketService {
         resold == 0 ? null : resold);
   }
 
+  /** One ticket, for an email to the recipient of its transfer. Its URL is only a path. */
+  public Ticket ticketForEmail(EventMetadata event, String reference, TicketPlace place) {
+    return new TicketBuilder(findBooking(event, reference, false), "", Holder.TICKET_KEY, false)
+        .buildTickets(place.name(), 0)
+        .getFirst();
+  }
+
+  public Optional<Thumbnail> poster(String picture) {
+    return profiles.thumbnails().poster(picture);
+  }
+
   public Letterhead letterhead(EventMetadata event) {
     return profiles.letterhead(event.workspace());
   }
@@ -389,7 +401,8 @@ public final class TicketService {
           priceOf(line),
           held != null && order != null
               ? access.resaleStatus(order, event.key(), held, holder)
-              : TicketAccess.voidStatus(order, place));
+              : TicketAccess.voidStatus(order, place),
+          TicketEventDetails.accessibilityOf(event.venue().object(place.object())));
     }
 
     private @Nullable TicketPrice priceOf(@Nullable OrderLine line) {
