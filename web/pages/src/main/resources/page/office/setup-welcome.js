@@ -27,7 +27,7 @@ export class SetupWelcome extends OfficePart {
     return this.attempt(async () => {
       const seller = await this.desk.get('/v1/seller');
       await this.desk.put('/v1/seller', { ...seller, name: seller.name || name });
-      await this.desk.put('/v1/profile', { name, country: form.get('country') });
+      await this.desk.put('/v1/profile', { ...await this.desk.get('/v1/profile'), name, country: form.get('country') });
       location.hash = form.get('kind') === 'real' ? '#/real/now' : '#/new';
     });
   }

@@ -147,16 +147,10 @@ public final class OrganiserProfileStore {
     String workspace = exchange.credential().workspace();
     Profile profile = exchange.body(Profile.class);
     checkCountry(profile.country(), "/country");
-    String logo = profile.logo();
-    checkImage(workspace, logo, "/logo");
-    // A client that only renames the venue must not remove its logo.
-    Profile stored =
-        logo == null
-            ? new Profile(profile.name(), profile(workspace).logo(), profile.country())
-            : profile;
-    Reply reply = documents.store(workspace, NAME, PaperCommand.ANY_REVISION, stored);
+    checkImage(workspace, profile.logo(), "/logo");
+    Reply reply = documents.store(workspace, NAME, PaperCommand.ANY_REVISION, profile);
     listeners.forEach(Runnable::run);
-    return CommandDispatcher.withCausalToken(ApiResponse.json(200, stored), reply);
+    return CommandDispatcher.withCausalToken(ApiResponse.json(200, profile), reply);
   }
 
   /**

@@ -157,8 +157,8 @@ class AppearanceTest {
     ServerConfig config = TestServer.config(other);
     TestServer first = TestServer.start(config);
     try (first) {
-      setAppearance(first);
-      succeeded(first.put("/v1/profile", "{\"name\":\"Renamed\"}"));
+      String logo = setAppearance(first);
+      succeeded(first.put("/v1/profile", JsonObject.of("name", "Renamed", "logo", logo).encode()));
       succeeded(first.post("/v1/real-workspace", "{\"endTrial\":true}"));
     }
 
