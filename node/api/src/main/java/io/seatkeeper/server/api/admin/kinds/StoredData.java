@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.admin.setup.GoLiveEndpoint;
 import io.seatkeeper.server.api.admin.setup.IntegrationSettingsStore;
 import io.seatkeeper.server.api.admin.staff.LoginThrottle;
 import io.seatkeeper.server.api.admin.staff.StaffStore;
+import io.seatkeeper.server.api.inventory.charts.CapacityOverrides;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
 import io.seatkeeper.server.api.inventory.context.ImportedHistory;
@@ -106,6 +107,7 @@ public final class StoredData {
               ReceiptNumbers.SERIES,
               DocumentStore.DELETED,
               ChartDetailsStore.KIND,
+              CapacityOverrides.KIND,
               DraftDrawingStore.KIND,
               PictureStore.KIND,
               OrganiserProfileStore.KIND,

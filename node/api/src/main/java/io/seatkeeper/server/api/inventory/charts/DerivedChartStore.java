@@ -1,0 +1,182 @@
+package io.seatkeeper.server.api.inventory.charts;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.codec.VenueCodec;
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.StoreChartChunk;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.outcome.Outcome.ChartStored;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.cell.Binary;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.rebalance.ShardProvisioner;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the chart versions that the server derives for events, reusing recent equal ones. */
+final class DerivedChartStore {
+  private static final int CHUNK_BYTES = 512 * 1024;
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  /** The number of recent chart versions searched for an existing copy. */
+  private static final int VERSIONS_SEARCHED = 8;
+
+  private final ShardRouter shards;
+  private final CommandDispatcher dispatcher;
+  private final SetupListener setupListener;
+  private final ShardProvisioner provisioner;
+  private final CellCall<NewVersion, StoredVersion> store;
+  private final CellCall<NewVersion, InsertedVersion> insert;
+
+  DerivedChartStore(
+      ShardRouter shards, CommandDispatcher dispatcher, SetupListener setupListener, Cells cells) {
+    this.shards = shards;
+    this.dispatcher = dispatcher;
+    this.setupListener = setupListener;
+    this.provisioner =
+        new ShardProvisioner((shard, command) -> submit(shard, Request.unkeyed(command)));
+    this.store =
+        cells.define("store-chart", NewVersion.class, StoredVersion.class, this::storeChart);
+    this.insert =
+        cells.define("insert-chart", NewVersion.class, InsertedVersion.class, this::insertChart);
+  }
+
+  /** Returns a version of a chart, or the latest for 0. */
+  ChartView require(String workspace, String chart, int version) {
+    ChartView found = find(workspace, chart, version);
+    if (found == null) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
+    }
+    return found;
+  }
+
+  void copyTo(Shard shard, ChartView chart) throws InterruptedException {
+    provisioner.copyChart(shard, chart);
+  }
+
+  /** Stores a venue that any event of the chart may use. */
+  ChartView storeShared(EventMetadata event, Venue venue) throws InterruptedException {
+    ChartView known = findRecent(event, venue);
+    return known != null
+        ? known
+        : copyToCatalogue(event, store.onPrimary(toRequest(event, venue)).version, venue);
+  }
+
+  /** Stores a venue that must not become the latest version, which new events get. */
+  ChartView storeForEvent(EventMetadata event, Venue venue) throws InterruptedException {
+    ChartView known = findRecent(event, venue);
+    if (known != null && known.version() >= event.chartVersion()) {
+      return known;
+    }
+    InsertedVersion inserted = insert.onPrimary(toRequest(event, venue));
+    copyToCatalogue(event, inserted.version + 1, VenueCodec.decode(inserted.latest.toBytes()));
+    return copyToCatalogue(event, inserted.version, venue);
+  }
+
+  private static NewVersion toRequest(EventMetadata event, Venue venue) {
+    return new NewVersion(event.workspace(), event.chart(), encode(venue));
+  }
+
+  private static Binary encode(Venue venue) {
+    return Binary.of(VenueCodec.encode(venue));
+  }
+
+  /** The next request must find the version, even if this cell has not copied it yet. */
+  private ChartView copyToCatalogue(EventMetadata event, int version, Venue venue)
+      throws InterruptedException {
+    ChartView derived = new ChartView(event.workspace(), event.chart(), version, venue);
+    copyTo(shards.catalogue(), derived);
+    return derived;
+  }
+
+  private @Nullable ChartView find(String workspace, String chart, int version) {
+    return shards.catalogue().read(view -> view.chart(workspace, chart, version));
+  }
+
+  private @Nullable ChartView findRecent(EventMetadata event, Venue venue) {
+    long hash = VenueCodec.hash(venue);
+    int last = require(event.workspace(), event.chart(), 0).version();
+    for (int version = last; version > Math.max(0, last - VERSIONS_SEARCHED); version--) {
+      ChartView known = find(event.workspace(), event.chart(), version);
+      if (known != null
+          && known.summary().objects() == venue.objectCount()
+          && VenueCodec.hash(known.venue()) == hash) {
+        return known;
+      }
+    }
+    return null;
+  }
+
+  /** A stored version, and the content of the one above it. */
+  @Json
+  record InsertedVersion(int version, Binary latest) {}
+
+  /**
+   * Copies the latest version N to N + 3, then stores the venue as N + 2, so that it is never the
+   * latest, even after a crash. N + 1 stays free to reveal a concurrent import, which the copy
+   * would hide. A round is repeated only if another request has stored its version.
+   */
+  private InsertedVersion insertChart(NewVersion request) throws InterruptedException {
+    String workspace = request.workspace;
+    String chart = request.chart;
+    Venue venue = VenueCodec.decode(request.venue.toBytes());
+    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    while (true) {
+      ChartView latest = require(workspace, chart, 0);
+      int version = latest.version() + 2;
+      copyTo(shards.catalogue(), new ChartView(workspace, chart, version + 1, latest.venue()));
+      ChartView imported = find(workspace, chart, version - 1);
+      if (imported != null) {
+        storeChart(new NewVersion(workspace, chart, encode(imported.venue())));
+        continue;
+      }
+      copyTo(shards.catalogue(), new ChartView(workspace, chart, version, venue));
+      if (VenueCodec.hash(require(workspace, chart, version).venue()) == VenueCodec.hash(venue)) {
+        return new InsertedVersion(version, encode(latest.venue()));
+      }
+    }
+  }
+
+  @Json
+  record NewVersion(String workspace, String chart, Binary venue) {}
+
+  @Json
+  record StoredVersion(int version) {}
+
+  /** Only the primary cell numbers chart versions. A repeated call leaves an unused one. */
+  private StoredVersion storeChart(NewVersion chart) throws InterruptedException {
+    byte[] bytes = chart.venue.toBytes();
+    long upload = ThreadLocalRandom.current().nextLong();
+    int chunks = Math.ceilDiv(bytes.length, CHUNK_BYTES);
+    for (int chunk = 0; ; chunk++) {
+      int from = chunk * CHUNK_BYTES;
+      byte[] piece = Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + CHUNK_BYTES));
+      StoreChartChunk command =
+          new StoreChartChunk(
+              chart.workspace, chart.chart, upload, chunk, chunks, Bytes.copyOf(piece));
+      Reply reply = submit(shards.catalogue(), Request.unkeyed(command));
+      if (reply.outcome() instanceof ChartStored stored) {
+        return new StoredVersion(stored.version());
+      }
+    }
+  }
+
+  private Reply submit(Shard shard, Request request) throws InterruptedException {
+    Reply reply = dispatcher.submit(shard, request);
+    setupListener.onApplied(request.command());
+    return reply;
+  }
+}
