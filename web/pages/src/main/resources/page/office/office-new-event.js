@@ -2,12 +2,12 @@
 import { css, html, nothing } from 'lit';
 import './house-picture.js';
 import './office-faults.js';
-import './start-admission.js';
 import './start-house.js';
 import './start-sale.js';
 import { isTable } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
+import { isAdmissionChart } from './start-admission.js';
 import { BROUGHT, MOST_PICTURED } from './start-choice.js';
 import { freeKey, keyOf } from './start-keys.js';
 import { columnsOf } from './start-list.js';
@@ -209,8 +209,8 @@ export class OfficeNewEvent extends OfficePart {
   }
 
   render() {
-    if (this.way === 'admission') {
-      return html`<div class="stack narrow"><h1>${text('admission')}</h1><start-admission .desk=${this.desk}></start-admission></div>`;
+    if (this.way === 'admission' || (this.way === 'house' && this.house && isAdmissionChart(this.house))) {
+      return html`<div class="stack narrow"><h1>${text('admission')}</h1><start-admission .desk=${this.desk} .house=${this.house}></start-admission></div>`;
     }
     if (this.way === 'describe') {
       return html`<div class="stack"><h1>${text('describe')}</h1>

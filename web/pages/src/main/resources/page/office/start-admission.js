@@ -4,14 +4,24 @@ import { repeat } from 'lit/directives/repeat.js';
 import { FIRST_HOUSE, NAMES, drawingOf } from './house-plan.js';
 import { eventPath } from './office-desk.js';
 import { ownZone, toInstant } from './office-time.js';
-import { storePicture } from './picture-scale.js';
+import './poster-field.js';
 import { freeKey, keyOf } from './start-keys.js';
+import { placesIn } from './start-places.js';
 import { StartSale } from './start-sale.js';
 import { text } from './start-words.js';
 
 const CATEGORY = 'standing';
+const CHART_PREFIX = 'general-admission-';
 const TICKETS_PER_BUYER = 10;
 const MOST_TIERS = 10;
+
+/**
+ * Whether this form made a chart, and it still is a single standing area.
+ * @param {import('./start-sale.js').House & {objects: number}} chart
+ */
+export function isAdmissionChart({ chart, objects, drawing }) {
+  return chart.startsWith(CHART_PREFIX) && objects === 1 && drawing !== null && placesIn(drawing).has(CATEGORY);
+}
 
 /** A general admission event: a capacity and tiers instead of a seating chart. */
 export class StartAdmission extends StartSale {
@@ -21,10 +31,11 @@ export class StartAdmission extends StartSale {
     .tier { display: grid; grid-template-columns: minmax(0, 2fr) minmax(0, 1fr) minmax(0, 1fr) minmax(0, 2fr) 44px; gap: 10px; align-items: end; margin: 0; padding: 0; border: 0; }
     .tier button { padding: 0; }
     textarea { height: 84px; padding: 10px 12px; resize: vertical; }
-    input[type='file'] { padding: 8px 12px; }
+    .about { display: grid; grid-template-columns: minmax(0, 1fr) 200px; gap: 16px 20px; }
     @media (max-width: 640px) {
+      .about { grid-template-columns: minmax(0, 1fr); }
       .tier { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr) 44px; padding-bottom: 14px; border-bottom: 1px solid var(--line); }
-      .tier > :first-of-type { grid-column: 1 / -1; }
+      .tier > :first-child { grid-column: 1 / -1; }
       .tier > :nth-of-type(4) { grid-column: 1 / 3; }
     }
   `];
@@ -34,8 +45,8 @@ export class StartAdmission extends StartSale {
     this.limit = TICKETS_PER_BUYER;
     /** Identifies each tier's fields. */
     this.rows = [1];
-    /** @type {string | undefined} the stored poster */
-    this.picture = undefined;
+    /** The stored poster. */
+    this.picture = '';
   }
 
   get listsTickets() {
@@ -67,10 +78,12 @@ export class StartAdmission extends StartSale {
   /** Events of one capacity share a chart. */
   async created() {
     const standing = this.field('capacity').valueAsNumber;
+    if (this.house?.seats === standing) {
+      return super.created(this.house);
+    }
     const names = /** @type {Record<typeof NAMES[number], string>} */ (Object.fromEntries(NAMES.map((name) => [name, text(`name-${name}`)])));
     const plan = { ...FIRST_HOUSE, name: text('admissionChart', { count: standing }), room: /** @type {const} */ ('standing'), standing, balconyRows: 0, boxes: 0 };
-    this.house = { ...await this.desk.post(`/v1/charts/general-admission-${standing}`, drawingOf(plan, { ...names, standing: text('admission') })), drawing: null };
-    return super.created();
+    return super.created(await this.desk.post(`/v1/charts/${CHART_PREFIX}${standing}`, drawingOf(plan, { ...names, standing: text('admission') })));
   }
 
   /**
@@ -79,11 +92,7 @@ export class StartAdmission extends StartSale {
    */
   async describe(event, show) {
     const details = { ...show, text: this.field('description').value.trim() || undefined, ageLimit: this.field('age').valueAsNumber || undefined };
-    await this.desk.put(eventPath(event, 'show'), { ...details, picture: this.picture });
-  }
-
-  async choosePoster() {
-    this.picture = await storePicture(this, this.field('poster').files?.[0]);
+    await this.desk.put(eventPath(event, 'show'), { ...details, picture: this.picture || undefined });
   }
 
   async addTier() {
@@ -94,11 +103,11 @@ export class StartAdmission extends StartSale {
   }
 
   renderOffer() {
-    return html`<div class="fields">
-        <label>${text('capacity')} <input id="capacity" type="number" required min="1" max="100000"></label>
-        <label>${text('minimumAge')} <input id="age" type="number" min="0" max="99"></label>
-        <label>${text('poster')} <input id="poster" type="file" accept="image/jpeg,image/png,image/webp" @change=${this.choosePoster}></label></div>
-      <label>${text('description')} <textarea id="description" maxlength="4000"></textarea></label>
+    return html`<div class="about"><div class="stack"><div class="fields">
+          <label>${text('capacity')} <input id="capacity" type="number" required min="1" max="100000" value=${this.house?.seats ?? ''}></label>
+          <label>${text('minimumAge')} <input id="age" type="number" min="0" max="99"></label></div>
+        <label>${text('description')} <textarea id="description" maxlength="4000"></textarea></label></div>
+        <poster-field .owner=${this} .picture=${this.picture} @poster=${(/** @type {CustomEvent} */ { detail }) => (this.picture = detail)}></poster-field></div>
       ${this.renderPricesHeading()}
       ${this.free ? nothing : html`${repeat(this.rows, (row) => row, (row, at) => this.renderTier(row, at))}
         <div class="line">${this.rows.length < MOST_TIERS ? html`<button type="button" class="plain small" id="add-tier" @click=${this.addTier}>+ ${text('addTier')}</button>` : nothing}

@@ -9,7 +9,9 @@ const CURRENCIES = {
   RON: 'RO', RSD: 'RS', SEK: 'SE', SGD: 'SG', THB: 'TH', TRY: 'TR', TWD: 'TW', UAH: 'UA', USD: 'US PR EC SV', ZAR: 'ZA',
 };
 
-const SIGN = `(?:${Object.keys(CURRENCIES).join('|')}|Fr\\.?|Euro|\\p{Sc})`;
+export const COMMON_CURRENCIES = Object.keys(CURRENCIES).sort();
+
+const SIGN = `(?:${COMMON_CURRENCIES.join('|')}|Fr\\.?|Euro|\\p{Sc})`;
 /** "45", "45,00 €", "CHF 45.50": what a list without categories calls them. "PK 1" is no price. */
 export const PRICE = new RegExp(`^${SIGN}?\\s*(\\d{1,6}(?:[.,]\\d{1,2})?)(?:[.,][-–—]+)?\\s*${SIGN}?$`, 'u');
 

@@ -1,5 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { loadCurrencies, renderCurrencySelect } from './currency-select.js';
 import { applyDefaults, findTemplate, withTemplate } from './event-defaults.js';
 import { lacksOf } from './event-path.js';
 import { eventPath } from './office-desk.js';
@@ -26,7 +27,7 @@ const MOST_NAMESAKES = 30;
 
 /** What is on in a house, and what it costs: the last step before the sale. */
 export class StartSale extends OfficePart {
-  static properties = { house: { attribute: false }, currency: { state: true }, free: { state: true }, fault: { state: true }, template: { state: true } };
+  static properties = { house: { attribute: false }, currency: { state: true }, currencies: { state: true }, free: { state: true }, fault: { state: true }, template: { state: true } };
 
   static styles = [office, css`
     .prices { display: grid; gap: 2px; }
@@ -37,7 +38,7 @@ export class StartSale extends OfficePart {
     .amount { position: relative; }
     .amount input { text-align: right; padding-right: 54px; }
     .amount span { position: absolute; right: 12px; top: 50%; transform: translateY(-50%); color: var(--muted); font-size: 13px; pointer-events: none; }
-    #currency { text-transform: uppercase; width: 84px; }
+    #currency { width: 220px; }
     .currency { display: flex; gap: 10px; align-items: center; }
     summary { cursor: pointer; font-weight: 600; font-size: 14px; border-radius: 6px; }
     details .fields { padding-top: 14px; }
@@ -51,6 +52,8 @@ export class StartSale extends OfficePart {
     /** @type {House | null} */
     this.house = null;
     this.currency = currencyOf(likelyCountry(navigator.languages));
+    /** @type {Map<string, number>} */
+    this.currencies = new Map();
     this.free = false;
     this.fault = '';
     /** @type {string | null} what somebody has written as the key */
@@ -66,6 +69,7 @@ export class StartSale extends OfficePart {
   async connectedCallback() {
     super.connectedCallback();
     const { currency } = this;
+    loadCurrencies(this.desk).then((all) => (this.currencies = all), () => null);
     this.templateFound = findTemplate(this.desk).then((found) => (this.template = found), () => null);
     this.profile = await this.desk.get('/v1/profile').catch(() => ({}));
     if (this.profile.country && this.currency === currency) {
@@ -177,8 +181,7 @@ export class StartSale extends OfficePart {
       await this.templateFound;
       let prices;
       try {
-        const { items } = await this.desk.get('/v1/currencies');
-        prices = this.prices(new Map(items.map((/** @type {any} */ item) => [item.currency, item.currencyDigits])));
+        prices = this.prices(this.currencies.size > 0 ? this.currencies : await loadCurrencies(this.desk));
       } catch (/** @type {any} */ error) {
         if (error.status !== undefined) {
           throw error;
@@ -202,7 +205,7 @@ export class StartSale extends OfficePart {
    * @param {import('./event-defaults.js').Prices | null} prices
    */
   async make(opens, prices) {
-    const event = await this.created();
+    const event = await this.created(this.house);
     const path = (/** @type {string[]} */ ...rest) => eventPath(event.key, ...rest);
     const priced = prices !== null && prices.prices.length > 0;
     const { show } = this;
@@ -234,13 +237,16 @@ export class StartSale extends OfficePart {
     }
   }
 
-  /** A key that nobody chose is changed where another event has it. */
-  async created() {
+  /**
+   * A key that nobody chose is changed where another event has it.
+   * @param {House | null} chart
+   */
+  async created(chart) {
     const key = this.field('key').value.trim();
     const body = {
       name: this.field('name').value.trim(),
-      chart: this.house?.chart,
-      chartVersion: this.house?.version,
+      chart: chart?.chart,
+      chartVersion: chart?.version,
       draft: true,
       region: this.field('region')?.value,
       settings: { purchaseLimit: Number(this.field('limit').value || 0), maxHoldMillis: Number(this.field('hold').value) * 60_000 },
@@ -291,8 +297,7 @@ export class StartSale extends OfficePart {
 
   renderPricesHeading() {
     return html`<div class="line ends"><h2>${text('prices')}</h2>${this.free ? nothing : html`<label class="currency">${text('currency')}
-      <input id="currency" required pattern="[A-Za-z]{3}" maxlength="3" autocomplete="off" .value=${this.currency}
-        @change=${(/** @type {any} */ event) => (this.currency = event.target.value.trim().toUpperCase())}></label>`}</div>`;
+      ${renderCurrencySelect(this.currencies, this.currency, (currency) => (this.currency = currency))}</label>`}</div>`;
   }
 
   /** @param {NonNullable<House['drawing']>} drawing */
