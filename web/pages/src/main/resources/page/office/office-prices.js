@@ -1,292 +1,209 @@
+// @ts-check
 import { css, html, nothing } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import { loadCurrencies, renderCurrencySelect } from './currency-select.js';
+import './office-capacity.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import './office-taxes.js';
-import { majorText, minorUnits, money, retyped } from './office-words.js';
-import { renderTiers, tierBody, typedTier } from './price-tiers.js';
-import { feeRateOf, grossOf, isOnTop, netOf, rateOf } from './tax-math.js';
+import { PriceForm } from './price-form.js';
+import { saveForDates } from './run-scope.js';
+import { isOnTop } from './tax-math.js';
 import { textsOf } from './texts.js';
+import { renderAmount, renderTicketType, ticketTypeStyle } from './ticket-type-card.js';
 import { hasUnsavedWork, markUnsaved, saveUnsavedWork } from './unsaved-work.js';
+
+/** @import { Category, TypeFields } from './price-form.js' */
+/** @import { PriceDocument } from './price-list.js' */
 
 const text = textsOf('office');
 
-const CHART_MILLIS = 3000;
-const FIRST_CURRENCY = 'EUR';
+const RETRY_MILLIS = 3000;
+const DEFAULT_CURRENCY = 'EUR';
+const MAX_TYPES = 32;
 
-/** What tickets cost: a table of categories and ticket types, the fees and the taxes. */
+/** The page *Tickets and prices*: capacity, ticket types, fees, taxes, and the slotted payment methods. */
 export class OfficePrices extends OfficePart {
   static properties = {
-    event: {},
-    zone: {},
-    prices: { attribute: false },
-    categories: { state: true },
-    currencies: { state: true },
-    form: { state: true },
-    edited: { state: true },
-    overtaken: { state: true },
-    fault: { state: true },
-    taxes: { state: true },
+    event: {}, zone: {}, prices: { attribute: false },
+    chart: { state: true }, taxes: { state: true }, form: { state: true }, overtaken: { state: true }, error: { state: true },
   };
 
-  static styles = [office, css`
-    td input, th input { min-width: 92px; height: 38px; }
-    td.number input { text-align: right; }
-    th[scope='row'] { color: var(--text); font-size: 14px; }
-    th .line { flex-wrap: nowrap; gap: 6px; }
-    th .check { margin-top: 8px; }
-    th .check input { min-width: 0; height: 18px; }
-    i.dot { display: inline-block; width: 11px; height: 11px; margin-right: 9px; border-radius: 50%; }
-    summary { padding: 8px 0; font-weight: 620; cursor: pointer; }
-    td select { min-width: 130px; height: 38px; }
-    .currency { text-transform: uppercase; }
-    .save { position: sticky; bottom: 0; padding: 10px 0; background: var(--page); }
-    .paid { display: block; margin-top: 4px; white-space: nowrap; color: var(--muted); }
+  static styles = [office, ticketTypeStyle, css`
+    .heading { margin-top: 6px; }
+    .card > .fields { max-width: none; align-items: start; }
+    summary.card { padding-block: 16px; font-size: 17px; font-weight: 660; cursor: pointer; }
+    .columns { margin-top: 10px; }
+    .save { position: sticky; bottom: 0; margin: 0 -2px; padding: 10px 2px; background: var(--page); }
+    #save { justify-self: start; min-width: 120px; }
+    input, select, summary, form button { scroll-margin-bottom: 80px; }
   `];
 
   constructor() {
     super();
+    this.event = '';
+    this.zone = 'UTC';
+    /** @type {PriceDocument | null} */
     this.prices = null;
-    /** What can be sold; null until the drawing is known: prices saved without it would be none. */
-    this.categories = null;
-    /** The digits behind the point by currency, as the node counts them; null until they are known. */
-    this.currencies = null;
+    /** @type {{categories: Category[], used: Set<number>} | null} */
+    this.chart = null;
+    /** @type {Map<string, number>} */
+    this.currencies = new Map();
+    /** @type {import('./tax-math.js').Taxes | null} */
+    this.taxes = null;
+    /** @type {PriceForm | null} */
     this.form = null;
     this.edited = false;
+    /** Whether somebody else has saved prices since editing began. */
     this.overtaken = false;
-    this.fault = '';
-    /** What of the prices is tax: null where nobody has told that, undefined until it is known. */
-    this.taxes = undefined;
-    /** Ticket sorts that were ever added here: their prices are kept by it. */
-    this.added = 0;
+    this.error = '';
   }
 
   connectedCallback() {
     super.connectedCallback();
-    this.repeat(CHART_MILLIS, () => this.learn());
+    this.repeat(RETRY_MILLIS, async () => this.chart ?? this.load());
   }
 
-  async learn() {
-    if (!this.currencies) {
-      const { items } = await this.desk.get('/v1/currencies');
-      this.currencies = new Map(items.map(({ currency, currencyDigits }) => [currency, currencyDigits]));
-    }
-    if (this.taxes === undefined) {
-      this.taxes = (await this.desk.get(eventPath(this.event, 'taxes'))).taxes ?? null;
-    }
-    if (!this.categories) {
-      const chart = await this.desk.get(eventPath(this.event, 'chart'));
-      const used = new Set(chart.category);
-      this.categories = chart.categories.filter((_, at) => used.has(at));
-    }
+  async load() {
+    const [currencies, { taxes }, { categories, category }] = await Promise.all([
+      loadCurrencies(this.desk), this.desk.get(eventPath(this.event, 'taxes')), this.desk.get(eventPath(this.event, 'chart'))]);
+    this.currencies = currencies;
+    this.taxes = taxes ?? null;
+    this.chart = { categories, used: new Set(category) };
   }
 
-  /** Takes over what is known, as long as nobody is writing. */
+  /** The categories that have places or a price: saving must not drop a stored price unseen. */
+  get categories() {
+    const priced = new Set(this.prices?.prices.map(({ category }) => category));
+    const known = this.chart?.categories.filter(({ key }, at) => priced.delete(key) || this.chart?.used.has(at)) ?? [];
+    return [...known, ...[...priced].map((key) => ({ key, label: key }))];
+  }
+
+  get formElement() {
+    return /** @type {HTMLFormElement} */ (this.renderRoot.querySelector('form'));
+  }
+
+  /** @param {Map<string, any>} changed */
   willUpdate(changed) {
-    // Tiers sell while the organiser types: that is nobody's edit.
     const repriced = changed.has('prices') && settingsOf(changed.get('prices')) !== settingsOf(this.prices);
-    if ((repriced || changed.has('currencies') || changed.has('taxes')) && this.prices && this.currencies && this.taxes !== undefined) {
-      this.overtaken = this.edited;
-      if (!this.edited) {
-        this.form = this.formOf(this.prices);
-      }
+    if (this.form && this.edited) {
+      this.overtaken ||= repriced;
+      this.form.context.taxes = this.taxes;
+    } else if (repriced || ['chart', 'taxes', 'zone'].some((name) => changed.has(name))) {
+      this.reset(this.prices);
     }
   }
 
-  takeTheirs() {
+  /** @param {PriceDocument | null} prices */
+  reset(prices) {
+    const { zone, currencies, taxes } = this;
     this.edited = false;
     this.overtaken = false;
-    this.form = this.formOf(this.prices);
+    this.form = prices && this.chart && new PriceForm(prices, { zone, currencies, taxes }, DEFAULT_CURRENCY);
   }
 
-  /** Prices as they are typed. */
-  formOf(prices) {
-    const free = !prices.currency;
-    const currency = prices.currency || FIRST_CURRENCY;
-    const digits = this.digitsOf(currency);
-    const types = prices.ticketTypes.length > 0 ? prices.ticketTypes : [{ key: 'adult', name: text('firstTicket') }];
-    return {
-      free,
-      currency,
-      types: types.map((type) => ({ ...type, id: type.key, kept: !free, tier: typedTier(type.tier, this.zone) })),
-      feePerTicket: majorText(this.typedOf(prices.feePerTicket), digits),
-      feePerOrder: majorText(this.typedOf(prices.feePerOrder), digits),
-      amounts: new Map(prices.prices.map(({ category, ticketType, amount }) =>
-        [`${category}\n${ticketType}`, majorText(this.typedOf(amount, ticketType), digits)])),
-    };
-  }
-
-  /** The rate of a ticket type, or of the fees. */
-  rate(ticketType) {
-    return (ticketType === undefined ? feeRateOf(this.taxes) : rateOf(this.taxes, ticketType)).percent;
-  }
-
-  /** What is typed for an amount that buyers pay: without the tax where that comes on top. */
-  typedOf(paid, ticketType) {
-    return isOnTop(this.taxes) ? netOf(paid, this.rate(ticketType)) : paid;
-  }
-
-  /** What buyers pay for an amount that is typed. */
-  paidOf(typed, ticketType) {
-    return isOnTop(this.taxes) && !Number.isNaN(typed) ? grossOf(typed, this.rate(ticketType)) : typed;
-  }
-
-  /** The same in words, where it is not what is typed. */
-  renderPaid(typed, ticketType) {
-    const { currency } = this.form;
-    const digits = this.digitsOf(currency);
-    const paid = isOnTop(this.taxes) && typed?.trim() ? this.paidOf(minorUnits(typed, digits), ticketType) : Number.NaN;
-    return Number.isNaN(paid) || currency.length !== 3 ? nothing : html`<small class="paid">${text('buyerPays', { price: money(paid, currency, digits) })}</small>`;
-  }
-
-  /** Digits behind the point; 2 for what is no currency: the node says so when it is saved. */
-  digitsOf(currency) {
-    return this.currencies.get(currency) ?? 2;
-  }
-
-  edit(change) {
+  markEdited() {
     this.edited = true;
-    this.form = { ...this.form, ...change };
-    markUnsaved(this.renderRoot.querySelector('form'));
+    this.error = '';
+    markUnsaved(this.formElement);
+    this.requestUpdate();
   }
 
-  editCurrency(typed) {
-    const { currency: before, feePerTicket, feePerOrder, amounts } = this.form;
-    const currency = typed.trim().toUpperCase();
-    const again = (amount) => retyped(amount, this.digitsOf(before), this.digitsOf(currency));
-    this.edit({
-      currency,
-      feePerTicket: again(feePerTicket),
-      feePerOrder: again(feePerOrder),
-      amounts: new Map([...amounts].map(([ticket, amount]) => [ticket, again(amount)])),
-    });
+  async addType() {
+    this.form?.addType();
+    this.markEdited();
+    await this.updateComplete;
+    /** @type {HTMLElement} */ ([...this.renderRoot.querySelectorAll('[name=type-name]')].at(-1)).focus();
   }
 
-  editType(at, change) {
-    const types = this.form.types.map((type, index) => (index === at ? { ...type, ...change } : type));
-    this.edit({ types });
+  /** @param {TypeFields} type */
+  async removeType(type) {
+    this.form?.removeType(type);
+    this.markEdited();
+    await this.updateComplete;
+    /** @type {HTMLElement} */ (this.renderRoot.querySelector('#add-type')).focus({ preventScroll: true });
   }
 
-  editAmount(category, type, typed) {
-    const amounts = new Map(this.form.amounts).set(`${category}\n${type}`, typed);
-    this.edit({ amounts });
+  /** Edited forms stay visible, because a browser cannot report an invalid field that is hidden. */
+  keepOpen() {
+    const details = /** @type {HTMLDetailsElement} */ (this.renderRoot.querySelector('#payment-settings'));
+    details.ontoggle = () => (details.open ||= hasUnsavedWork());
   }
 
-  /** The form as the node takes it; throws a sentence when something in it is no amount. */
-  body() {
-    const { free, currency, types, feePerTicket, feePerOrder, amounts } = this.form;
-    if (free) {
-      return { currency: '', feePerTicket: 0, feePerOrder: 0, ticketTypes: [], prices: [] };
-    }
-    const digits = this.digitsOf(currency);
-    const amount = (typed, ticket, ticketType) => {
-      const value = this.paidOf(minorUnits(typed || '0', digits), ticketType);
-      if (Number.isNaN(value)) {
-        throw new Error(digits > 0 ? text('noAmount', { ticket, typed, digits }) : text('noWholeAmount', { ticket, typed, currency }));
-      }
-      return value;
-    };
-    const prices = [];
-    for (const { key, label } of this.categories) {
-      for (const type of types) {
-        const typed = amounts.get(`${key}\n${type.id}`) ?? '';
-        if (typed.trim()) {
-          prices.push({ category: key, ticketType: type.key, amount: amount(typed, `${label || key}, ${type.name}`, type.key) });
-        }
-      }
-    }
-    return {
-      currency,
-      feePerTicket: amount(feePerTicket, text('ticketFee')),
-      feePerOrder: amount(feePerOrder, text('orderFee')),
-      ticketTypes: types.map(({ key, name, needsCode, tier }, at) => ({ key, name, needsCode, tier: tierBody(tier, types.slice(0, at), this.zone) })),
-      prices,
-    };
-  }
-
-  /** One button saves the prices, the taxes and the slotted payment methods. */
+  /** One button saves every changed form of the page. */
   saveAll() {
-    return hasUnsavedWork() ? saveUnsavedWork() : this.renderRoot.querySelector('form').requestSubmit();
+    return hasUnsavedWork() ? saveUnsavedWork() : this.formElement.requestSubmit();
   }
 
+  /** @param {SubmitEvent} event */
   async save(event) {
     event.preventDefault();
-    this.fault = '';
     let body;
     try {
-      body = this.body();
-    } catch (error) {
-      this.fault = error.message;
+      body = this.form?.toBody(this.categories);
+    } catch (/** @type {any} */ error) {
+      this.error = error.message;
       return;
     }
-    await this.attempt(async () => {
+    await this.attempt(() => saveForDates(this, 'prices', async () => {
       const prices = await this.desk.put(eventPath(this.event, 'prices'), body);
-      this.edited = false;
-      this.overtaken = false;
-      this.form = this.formOf(prices);
+      this.reset(prices);
       this.tell('changed', { prices });
       this.say(text('pricesSaved'));
-    });
+    }));
   }
 
   render() {
-    if (!this.form || !this.categories) {
+    const { form, prices, desk, event } = this;
+    if (!form || !prices) {
       return html`<p class="hint">${text('moment')}</p>`;
     }
-    const { free } = this.form;
-    return html`<div class="stack"><form class="card stack work" @submit=${this.save}>
-      <h2>${text('tab.prices')}</h2>
-      ${isOnTop(this.taxes) && !free ? html`<p class="hint" id="net">${text('netPrices')}</p>` : nothing}
-      <label class="check"><input id="free" type="checkbox" .checked=${free} @change=${(event) => this.edit({ free: event.target.checked })}> ${text('allFree')}</label>
-      ${free ? nothing : html`${this.renderFees()} ${this.renderTable()}
-        ${renderTiers(this.form.types, this.prices.availability, (at, tier) => this.editType(at, { tier }))}`}
-      ${this.overtaken ? html`<div class="notice warn" id="overtaken" role="alert"><p>${text('pricesOvertaken')}</p>
-        <div><button type="button" class="plain small" @click=${this.takeTheirs}>${text('showTheirs')}</button></div></div>` : nothing}
-      ${this.fault ? html`<p class="notice warn" role="alert">${this.fault}</p>` : nothing}
-      <button hidden></button></form>
-      ${this.prices.ticketTypes.length === 0 ? nothing : html`<office-taxes .desk=${this.desk} .event=${this.event} .types=${this.prices.ticketTypes} .taxes=${this.taxes}
-        @taxes=${({ detail }) => (this.taxes = detail)}></office-taxes>`}
-      <slot></slot>
-      <div class="save"><button class="go" id="save" ?disabled=${this.busy} @click=${this.saveAll}>${text('savePrices')}</button></div></div>`;
+    return html`<div class="stack"><office-capacity .desk=${desk} .event=${event}></office-capacity>
+      <form class="stack tight work" @input=${this.markEdited} @submit=${this.save}>
+        <div class="line ends heading"><h2>${text('types.title')}</h2>
+          <label class="check"><input id="free" type="checkbox" .checked=${form.free} @input=${(/** @type {any} */ { target }) => (form.free = target.checked)}> ${text('allFree')}</label></div>
+        ${form.free ? html`<p class="card hint">${text('types.freeHint')}</p>` : html`${this.renderTypes(form)}${this.renderFees(form)}`}
+        <button hidden></button></form>
+      <details id="payment-settings"><summary class="card">${text('types.payment')}</summary>
+        <div class="columns" @input=${this.keepOpen}>${prices.ticketTypes.length === 0 ? nothing : html`<office-taxes .desk=${desk} .event=${event} .types=${prices.ticketTypes} .taxes=${this.taxes}
+        @taxes=${(/** @type {CustomEvent} */ { detail }) => (this.taxes = detail)}></office-taxes>`}<slot></slot></div></details>
+      <div class="save stack tight">
+        ${this.overtaken ? html`<div class="notice warn" id="overtaken" role="alert"><p>${text('pricesOvertaken')}</p>
+          <div><button class="plain small" @click=${() => this.reset(prices)}>${text('showTheirs')}</button></div></div>` : nothing}
+        ${this.error ? html`<p class="notice warn" role="alert">${this.error}</p>` : nothing}
+        <button class="go" id="save" ?disabled=${this.busy} @click=${this.saveAll}>${text('savePrices')}</button></div></div>`;
   }
 
-  renderFees() {
-    const { currency, feePerTicket, feePerOrder } = this.form;
-    return html`<div class="fields">
-      <label>${text('currency')} <small>${text('currencyHint')}</small><input id="currency" class="currency" required pattern="[A-Za-z]{3}" maxlength="3" autocomplete="off"
-        .value=${currency} @change=${(event) => this.editCurrency(event.target.value)}></label>
-      <label>${text('ticketFee')} <small>${text('ticketFeeHint')}</small><input id="fee-ticket" inputmode="decimal" autocomplete="off" .value=${feePerTicket}
-        @input=${(event) => this.edit({ feePerTicket: event.target.value })}>${this.renderPaid(feePerTicket)}</label>
-      <label>${text('orderFee')} <small>${text('orderFeeHint')}</small><input id="fee-order" inputmode="decimal" autocomplete="off" .value=${feePerOrder}
-        @input=${(event) => this.edit({ feePerOrder: event.target.value })}>${this.renderPaid(feePerOrder)}</label></div>`;
+  /** @param {PriceForm} form */
+  renderTypes(form) {
+    const { categories } = this;
+    const availability = new Map(this.prices?.availability?.map((type) => [type.ticketType, type]));
+    return html`${categories.length > 1 ? html`<p class="hint">${text('pricesHint')}</p>` : nothing}
+      ${isOnTop(this.taxes) ? html`<p class="hint" id="net">${text('netPrices')}</p>` : nothing}
+      ${repeat(form.types, (type) => type.key || type,
+        (type) => renderTicketType(form, type, { categories, availability: availability.get(type.key), remove: () => this.removeType(type) }))}
+      <div class="line ends"><button type="button" class="plain" id="add-type" ?disabled=${form.types.length >= MAX_TYPES} @click=${this.addType}>+ ${text('types.add')}</button>
+        ${Number.isFinite(form.totalQuantity) ? html`<p class="hint">${text('types.total', { count: form.totalQuantity })}</p>` : nothing}</div>`;
   }
 
-  renderTable() {
-    const { types, amounts } = this.form;
-    return html`<p class="hint">${text('pricesHint')}</p>
-      <div class="scroll"><table><thead><tr><th scope="col">${text('category')}</th>
-        ${types.map((type, at) => html`<th scope="col"><div class="line"><input aria-label=${text('sortName', { count: at + 1 })} required maxlength="128" .value=${type.name}
-          @input=${(event) => this.editType(at, { name: event.target.value, key: type.kept ? type.key : keyOf(event.target.value) || `type-${at + 1}` })}>
-          ${types.length > 1 ? html`<button type="button" class="plain small" aria-label=${text('removeSort', { name: type.name })}
-            @click=${() => this.edit({ types: types.filter((_, index) => index !== at) })}>×</button>` : nothing}</div>
-          <label class="check"><input type="checkbox" name="needs-code" .checked=${type.needsCode === true} @change=${(event) => this.editType(at, { needsCode: event.target.checked })}>
-            ${text('onlyWithCode')}</label></th>`)}
-        <th><button type="button" class="plain small" id="add-type" @click=${() => this.edit({ types: [...types, { id: `new ${++this.added}`, key: `type-${types.length + 1}`, name: '', kept: false, tier: typedTier(undefined, this.zone) }] })}>
-          + ${text('addSort')}</button></th></tr></thead>
-        <tbody>${this.categories.map(({ key, label, color }) => html`<tr>
-          <th scope="row"><i class="dot" .style=${`background:${color || 'var(--muted)'}`} aria-hidden="true"></i>${label || key}</th>
-          ${types.map((type) => html`<td class="number"><input inputmode="decimal" autocomplete="off" aria-label="${label || key}, ${type.name}"
-            .value=${amounts.get(`${key}\n${type.id}`) ?? ''} @input=${(event) => this.editAmount(key, type.id, event.target.value)}>${this.renderPaid(amounts.get(`${key}\n${type.id}`), type.key)}</td>`)}<td></td></tr>`)}
-        </tbody></table></div>`;
+  /** @param {PriceForm} form */
+  renderFees(form) {
+    const fee = (/** @type {string} */ id, /** @type {'feePerTicket' | 'feePerOrder'} */ name) => renderAmount(form, html`<input id=${id} inputmode="decimal" autocomplete="off"
+      .value=${form[name].text} @input=${(/** @type {any} */ { target }) => (form[name] = { text: target.value })}>`, form[name]);
+    return html`<section class="card stack tight heading"><h2>${text('types.fees')}</h2><div class="fields">
+      <label>${text('currency')} ${renderCurrencySelect(this.currencies, form.currency, (currency) => form.setCurrency(currency))}</label>
+      <label>${text('ticketFee')} ${fee('fee-ticket', 'feePerTicket')}</label>
+      <label>${text('orderFee')} ${fee('fee-order', 'feePerOrder')}</label></div></section>`;
   }
 }
 
+/**
+ * The part of the prices that people edit. Availability changes with every sale.
+ * @param {PriceDocument | null | undefined} prices
+ */
 function settingsOf(prices) {
-  return JSON.stringify({ ...prices, availability: null, tiersChangeInMillis: null });
-}
-
-function keyOf(name) {
-  return name.toLowerCase().normalize('NFD').replace(/[\u0300-\u036f]/g, '').replace(/[^a-z0-9_]+/g, '-').replace(/^-+|-+$/g, '').slice(0, 64);
+  return prices && JSON.stringify([prices.currency, prices.feePerTicket, prices.feePerOrder, prices.ticketTypes, prices.prices]);
 }
 
 customElements.define('office-prices', OfficePrices);

@@ -157,6 +157,7 @@ class LaterPaymentTest {
     show.setPrices(4500);
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.logIn().go("event/" + show.key() + "/prices");
+      clerk.click("#payment-settings summary");
       clerk.find("#transfer").check();
       clerk.fill("#holder", "Old Harbour Theatre");
       clerk.fill("#iban", IBAN.replace('5', '6'));

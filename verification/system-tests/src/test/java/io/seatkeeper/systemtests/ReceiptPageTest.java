@@ -93,13 +93,14 @@ class ReceiptPageTest {
   void shouldTakeNetPricesInTheBoxOffice() {
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
       clerk.logIn().go("event/" + show.key() + "/prices");
+      clerk.click("#payment-settings summary");
       clerk.find("#tax-on-top").check();
       for (String name : List.of("percent adult", "percent child", "percent ")) {
         clerk.fill("[name='" + name + "']", "8.875");
       }
       clerk.click("#save");
       clerk.find("#net").waitFor();
-      clerk.fill("office-prices tbody td >> nth=0 >> input", "50");
+      clerk.fill("office-prices [name=price] >> nth=0", "50");
       clerk.awaitText("Buyers pay €54.44");
       clerk.checkLayout("office-taxes");
       clerk.click("#save");

@@ -264,6 +264,7 @@ class ShopRulesPageTest {
   void shouldSavePricesTaxesAndPaymentMethodsWithOneButton() {
     TestShop shop = TestShop.open(server, "saved");
     try (BoxOfficeClerk clerk = clerk("event/saved/prices")) {
+      clerk.click("#payment-settings summary");
       clerk.fill("#fee-order", "3.21");
       for (String name : List.of("percent adult", "percent child", "percent ")) {
         clerk.fill("[name='" + name + "']", "7.7");
@@ -283,11 +284,9 @@ class ShopRulesPageTest {
   void shouldKeepTypedTaxRatesInTheirRows() {
     TestShop.open(server, "taxed");
     try (BoxOfficeClerk clerk = clerk("event/taxed/prices")) {
+      clerk.click("#payment-settings summary");
       clerk.click("#add-type");
-      clerk
-          .find("office-prices thead input:not([type=checkbox]):not([type=number])")
-          .nth(2)
-          .fill("Student");
+      clerk.find("office-prices [name=type-name]").nth(2).fill("Student");
       clerk.fill("[aria-label^='Adult, '][name^=percent]", "5");
       clerk.fill("[aria-label^='Booking fees'][name^=percent]", "20");
 
