@@ -2,6 +2,7 @@ import { css, html, nothing } from 'lit';
 import './office-audience.js';
 import './office-books.js';
 import './office-calloff.js';
+import './office-capacity.js';
 import './office-chart.js';
 import './office-checkout.js';
 import './office-resale.js';
@@ -249,7 +250,8 @@ export class OfficeEvent extends OfficePart {
     const zone = zoneOf(sale, this.show);
     switch (tab) {
       case 'map':
-        return html`<div class="stack"><office-map .desk=${desk} .event=${event} .prices=${prices}></office-map>
+        return html`<div class="stack"><office-capacity .desk=${desk} .event=${event}></office-capacity>
+          <office-map .desk=${desk} .event=${event} .prices=${prices}></office-map>
           <office-chart .desk=${desk} .event=${event} .known=${known}></office-chart></div>`;
       case 'till':
         return html`<office-till .desk=${desk} .event=${event} .evening=${evening} .about=${about} .zone=${zone} .prices=${prices}></office-till>`;

@@ -109,7 +109,7 @@ class BoxOfficeTest {
     show.putOnSale();
     clerk.logIn().go("event/" + show.key() + "/prices");
     clerk.find("#free").uncheck();
-    clerk.fill("#currency", currency);
+    clerk.find("#currency").selectOption(currency);
     clerk.fill("[aria-label='Stalls, Adult']", "8000");
     clerk.click("#save");
 

@@ -129,6 +129,8 @@ final class Organiser {
     String owner = event.workspace.owner();
     run.changeOnce(owner, "POST /v1/charts/{chart}", ModelNode.hall(), "hall");
     run.change(owner, "PATCH " + EVENT, JsonObject.of("chartVersion", 0), event.key);
+    JsonObject floor = JsonObject.of("label", Fixture.FLOOR, "capacity", 2);
+    put(run, event, "/capacities", JsonObject.of("areas", List.of(floor)));
     run.change(owner, "DELETE /v1/charts/{chart}/unused-versions", null, "hall");
   }
 
