@@ -88,7 +88,7 @@ final class OrderSampleRequests {
         """
             .formatted(server.token(), "%s");
     taker.take("POST", "/v1/events/shop/orders", held(body));
-    TestShop.open(server, "direct");
+    TestShop direct = TestShop.open(server, "direct");
     taker.take(
         "POST",
         "/v1/events/direct/purchases",
@@ -110,6 +110,8 @@ final class OrderSampleRequests {
     Opened voided = confirmed();
     step(taker, voided, "voiding", voided.shown());
     step(taker, confirmed(), "payments", payment);
+    String refunded = direct.path("/orders/" + direct.buy("Stalls-B-1").order());
+    taker.take("POST", refunded + "/cancellation-with-refund", "{}");
     step(taker, paid(), "corrections", "{\"corrections\":0,\"allowance\":1}");
     taker.take("GET", open.path + "/other-dates", null);
     Opened unpaid = open();

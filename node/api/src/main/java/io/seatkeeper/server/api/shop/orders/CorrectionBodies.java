@@ -50,7 +50,11 @@ public final class CorrectionBodies {
           @Nullable Long kept,
       @ApiDoc("An additional reduction of the order total, in minor units.")
           @FieldLimits(max = MAX_MONEY)
-          @Nullable Long allowance) {}
+          @Nullable Long allowance,
+      @ApiDoc(
+              "Whether to also refund what is then due, through the payment provider. Whatever it"
+                  + " cannot refund stays in refundDue. Defaults to false.")
+          @Nullable Boolean refund) {}
 
   @Json
   @ApiDoc

@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.shop.orders.CorrectionBodies.Correction;
 import io.seatkeeper.server.api.shop.orders.CorrectionBodies.ReturnedPlace;
 import io.seatkeeper.server.api.shop.orders.CorrectionBodies.TakenPlace;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -31,7 +32,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Endpoints that let the organiser change part of an order that is paid or is to be paid later. */
+/**
+ * Endpoints that let the organiser change or cancel an order, and refund it in the same request.
+ */
 public final class CorrectionEndpoints {
 
   private static final Logger LOG = LoggerFactory.getLogger(CorrectionEndpoints.class);
@@ -47,13 +50,40 @@ public final class CorrectionEndpoints {
     this.retention = retention;
   }
 
-  public Route route() {
-    return Route.post("/v1/events/{event}/orders/{order}/corrections", ORDER, SECRET)
-        .allowing(BOX_OFFICE)
-        .with(RETURNS_TOKEN)
-        .accepting(Correction.class)
-        .returning(200, Order.class)
-        .handle(this::correct);
+  public List<Route> routes() {
+    return List.of(
+        Route.post("/v1/events/{event}/orders/{order}/corrections", ORDER, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(Correction.class)
+            .returning(200, Order.class)
+            .handle(this::correct),
+        Route.post("/v1/events/{event}/orders/{order}/cancellation-with-refund", ORDER, SECRET)
+            .allowing(BOX_OFFICE)
+            .with(RETURNS_TOKEN)
+            .accepting(Shown.class)
+            .returning(200, Order.class)
+            .handle(this::cancelAndRefund));
+  }
+
+  private ApiResponse cancelAndRefund(Exchange exchange) throws InterruptedException {
+    Shown body = exchange.body(Shown.class);
+    String reference = OrderEndpoints.pathReference(exchange);
+    EventMetadata metadata = orderService.findEvent(exchange, reference);
+    orderService.authorise(metadata, reference, exchange.credential(), body.key());
+    operations.cancel(
+        orderService.find(metadata, reference), exchange.keys().requestKey(metadata.group(), null));
+    return refundAndRespond(exchange, orderService.find(metadata, reference));
+  }
+
+  /** Succeeds even if the refund fails, because the order has changed. */
+  private ApiResponse refundAndRespond(Exchange exchange, LoadedOrder changed)
+      throws InterruptedException {
+    operations.tryRefund(changed);
+    LoadedOrder found = orderService.find(changed.event(), changed.order().reference());
+    return CommandDispatcher.withCausalToken(
+        ApiResponse.json(200, found.toBody(exchange, true)),
+        found.event().shard().status().token());
   }
 
   private ApiResponse correct(Exchange exchange) throws InterruptedException {
@@ -89,6 +119,9 @@ public final class CorrectionEndpoints {
     LoadedOrder found = orderService.find(metadata, reference);
     if (!taken.isEmpty()) {
       updateBuyer(found);
+    }
+    if (Boolean.TRUE.equals(body.refund())) {
+      return refundAndRespond(exchange, found);
     }
     Order order = found.toBody(exchange, true);
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, order), reply);

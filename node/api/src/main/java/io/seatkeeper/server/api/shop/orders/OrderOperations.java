@@ -21,6 +21,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.MadeRefund;
@@ -38,6 +39,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The operations on an order, for every entry point: its own routes, a basket, a till, a guest
@@ -47,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  * engine deduplicate a retry; pass null for idempotent steps.
  */
 public final class OrderOperations {
+  private static final Logger LOG = LoggerFactory.getLogger(OrderOperations.class);
   private static final Duration MAX_RESERVATION = Duration.ofDays(731);
 
   private final OrderService orderService;
@@ -134,6 +138,23 @@ public final class OrderOperations {
   /** Ends an order; money that was taken becomes due. */
   public Reply cancel(LoadedOrder order, @Nullable RequestKey key) throws InterruptedException {
     return submitStep(order, key, CancelOrder::new);
+  }
+
+  /** A refund that bounced would do so again, so staff return that money by other means. */
+  public static boolean isRefundable(OrderView order) {
+    return order.refundDue() > 0 && order.annotations().failedRefunds().isEmpty();
+  }
+
+  /** Refunds what is due through the provider. Whatever that cannot refund now stays due. */
+  void tryRefund(LoadedOrder order) throws InterruptedException {
+    if (isRefundable(order.order())) {
+      OrderName name = new OrderName(order.event().key(), order.order().reference());
+      try {
+        payments.refund(name);
+      } catch (ProblemException | ShardException e) {
+        LOG.debug("Could not refund {}; the refund remains due: {}", name, e.getMessage());
+      }
+    }
   }
 
   /**

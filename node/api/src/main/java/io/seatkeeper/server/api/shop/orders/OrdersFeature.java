@@ -65,7 +65,7 @@ public final class OrdersFeature extends ApiFeature {
         new OrderLists(
                 orders, context.shards(), context.personalData(), context.archive(), eventDetails)
             .routes());
-    addRoutes(new CorrectionEndpoints(orders, operations, retention).route());
+    addRoutes(new CorrectionEndpoints(orders, operations, retention).routes());
     addRoutes(new OrderStepEndpoints(orders, operations).routes());
     unpaidSearch = new UnpaidOrderSearch(context.orderIndex(), pages);
     context.orderIndex().register(unpaidSearch);

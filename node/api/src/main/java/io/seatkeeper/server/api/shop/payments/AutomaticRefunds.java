@@ -12,6 +12,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProcessor;
@@ -67,7 +68,7 @@ final class AutomaticRefunds {
       return null;
     }
     for (OrderView order : followed == null ? visit.allOrders() : visit.changedOrders()) {
-      if (isRefundable(order) && OrderService.wasResoldLast(order)) {
+      if (OrderOperations.isRefundable(order) && OrderService.wasResoldLast(order)) {
         issue(visit, order);
       }
     }
@@ -76,11 +77,6 @@ final class AutomaticRefunds {
 
   private static boolean mayHaveSellers(ShardView view, EventView event) {
     return view.revenue(event.event()).refundDue() > 0 || !event.returnOffers().isEmpty();
-  }
-
-  /** A refund that bounced would do so again, so staff return that money by other means. */
-  static boolean isRefundable(OrderView order) {
-    return order.refundDue() > 0 && !PaymentMetrics.hasFailedRefund(order);
   }
 
   /** Starts a refund unless it must wait, and has the order visited again until it succeeds. */
