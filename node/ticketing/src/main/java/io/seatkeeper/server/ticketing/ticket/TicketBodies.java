@@ -111,14 +111,28 @@ public final class TicketBodies {
       @ApiDoc("The name of the recipient who holds it; empty for the buyer, and if unknown.")
           String name,
       @ApiDoc("That recipient's email address; empty for the buyer, and once erased.") String mail,
-      @ApiDoc("The address that is invited to accept it; empty for none.") String invited) {}
+      @ApiDoc("The address that is invited to accept it; empty for none.") String invited,
+      @ApiDoc("The ticket type's key; empty for a free event.") @Nullable String ticketType,
+      @ApiDoc(value = "When its holder accepted it; absent for the buyer.", format = "date-time")
+          @Nullable String transferredAt,
+      @ApiDoc("Its scans, oldest first, except those that were undone.")
+          @Nullable List<TicketScan> scans) {}
+
+  @Json
+  @ResponseSchema
+  public record TicketScan(
+      @ApiDoc(value = "The time of the scan.", format = "date-time") String at,
+      @ApiDoc("The entrance.") String entrance,
+      @ApiDoc("True if the holder entered, false if they left.") boolean entered) {}
 
   /** All tickets of an order. */
   @Json
   @ResponseSchema
   public record TicketHolderList(
       @ApiDoc("The valid tickets, transferred ones included, then the resold ones.")
-          List<TicketHolder> items) {}
+          List<TicketHolder> items,
+      @ApiDoc("The tickets that were taken back, or cancelled with the order.")
+          @Nullable List<TicketHolder> cancelled) {}
 
   @Json
   @ResponseSchema(

@@ -13,7 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param places in the order of its lines
  * @param numbers of each place, from 1; a ticket keeps its number, and no other gets it
  * @param resold the numbers of resold tickets, by the correction that ended each
+ * @param returned the tickets that corrections took back without a replacement, by number
  * @param former tickets whose owners got another place
  */
 public record TicketPlaces(
     List<TicketPlace> places,
     List<Integer> numbers,
     Map<Integer, Integer> resold,
+    Map<Integer, TicketPlace> returned,
     List<FormerTicket> former,
     List<Exchange> exchanges) {
   public TicketPlaces {
@@ -42,6 +46,16 @@ public record TicketPlaces(
         .filter(each -> each.returned.stream().anyMatch(line -> line.event() == event))
         .mapToLong(Exchange::wallMillis)
         .max();
+  }
+
+  /** A ticket and the former ones of its event that it replaced: a scan of any counts for it. */
+  public Stream<TicketPlace> withPredecessors(TicketPlace place) {
+    return Stream.concat(
+        Stream.of(place),
+        former.stream()
+            .filter(each -> each.replacement.equals(place))
+            .map(FormerTicket::ticket)
+            .filter(each -> each.event() == place.event()));
   }
 
   /** The lines that an order returned, and those that it got instead. */
@@ -74,6 +88,7 @@ public record TicketPlaces(
     return new TicketPlaces(
         places,
         IntStream.rangeClosed(1, places.size()).boxed().toList(),
+        Map.of(),
         Map.of(),
         List.of(),
         List.of());
@@ -145,6 +160,7 @@ public record TicketPlaces(
         places,
         holders.stream().map(holder -> holder.number).toList(),
         replay.resold,
+        replay.returned,
         former,
         exchanges);
   }
@@ -191,6 +207,7 @@ public record TicketPlaces(
     private final TicketHistory history;
     private final Deque<TicketChange> transfers;
     private final Map<Integer, Integer> resold = new HashMap<>();
+    private final Map<Integer, TicketPlace> returned = new TreeMap<>();
     private int lastNumber;
 
     HolderReplay(Areas areas, TicketHistory history) {
@@ -229,6 +246,7 @@ public record TicketPlaces(
       List<Holder> ordered = holdersInLineOrder(lines);
       lastNumber = 0;
       resold.clear();
+      returned.clear();
       ordered.forEach(holder -> holder.number = ++lastNumber);
     }
 
@@ -278,6 +296,9 @@ public record TicketPlaces(
           holders.add(moved);
           issuedCounts.merge(objectKey(next.event(), next.object()), 1, Integer::sum);
         }
+      }
+      if (seller.isEmpty()) {
+        leaving.forEach(holder -> returned.put(holder.number, holder.place));
       }
     }
 

@@ -6,24 +6,37 @@ import static io.seatkeeper.server.route.RouteScope.ORDER;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.TicketChange;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans;
+import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketHolder;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketHolderList;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketScan;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Lists an order's tickets with their states and holders, for staff. */
 record TicketHolderEndpoint(
@@ -31,7 +44,8 @@ record TicketHolderEndpoint(
     EventArchive events,
     TicketPlaceLookup places,
     TicketHolders holders,
-    TicketAccess access) {
+    TicketAccess access,
+    ScanStore scans) {
 
   Route route() {
     return Route.read("/v1/events/{event}/orders/{order}/holders", ORDER, SECRET)
@@ -43,63 +57,120 @@ record TicketHolderEndpoint(
   private ApiResponse list(Exchange exchange) {
     String reference = OrderEndpoints.pathReference(exchange);
     LoadedOrder found = orders.find(orders.findEvent(exchange, reference), reference);
-    OrderView order = found.order();
-    List<TicketHolder> items = new ArrayList<>();
-    for (HeldTicket ticket :
-        TicketEligibility.hasTickets(order)
-            ? holders.ticketsOf(found.event().shard(), order)
-            : List.<HeldTicket>of()) {
-      findEvent(found, ticket.place())
-          .ifPresent(
-              event ->
-                  items.add(
-                      new TicketHolder(
-                          ticket.place().name(),
-                          reference + "-" + ticket.number(),
-                          event.key(),
-                          event.labelsOf(ticket.place().object()).label(),
-                          Objects.requireNonNullElse(
-                              access.resaleStatus(
-                                  order, event.key(), ticket, TicketAccess.Holder.STAFF),
-                              new TicketResale(ticket.state(), false, false, null)),
-                          ticket.recipientName(),
-                          ticket.recipientMail(),
-                          ticket.invitations().stream()
-                              .map(each -> each.recipient().mail())
-                              .findFirst()
-                              .orElse(""))));
-    }
-    for (TicketChange resale : order.annotations().tickets().changesOf(TicketAction.RESELL)) {
-      TicketPlace place =
-          new TicketPlace(resale.event(), resale.object(), resale.ordinal(), resale.ticketType());
-      findEvent(found, place)
-          .ifPresent(
-              event ->
-                  items.add(
-                      new TicketHolder(
-                          place.name(),
-                          resoldTicketNumber(found, resale, place),
-                          event.key(),
-                          event.labelsOf(place.object()).label(),
-                          new TicketResale("resold", false, false, null),
-                          "",
-                          "",
-                          "")));
-    }
-    return ApiResponse.json(200, new TicketHolderList(items));
+    return ApiResponse.json(200, new ListBuilder(found).build());
   }
 
-  /** The ticket that ended an order is still in its lines. */
-  private String resoldTicketNumber(LoadedOrder found, TicketChange resale, TicketPlace place) {
-    TicketPlaces all = places.placesOf(found.event().shard(), found.order());
-    int at = all.places().indexOf(place);
-    int number =
-        all.resold().getOrDefault(resale.corrections(), at < 0 ? 0 : all.numbers().get(at));
-    return found.order().reference() + (number == 0 ? "" : "-" + number);
-  }
+  private final class ListBuilder {
+    private final Shard home;
+    private final OrderView order;
+    private final TicketPlaces all;
+    private final Map<Integer, Optional<TicketEventDetails>> details = new HashMap<>();
+    private final Map<String, Map<PhoneScans.Ticket, List<TicketScan>>> scansByEvent =
+        new HashMap<>();
+    private final long orderNumber;
 
-  private Optional<TicketEventDetails> findEvent(LoadedOrder found, TicketPlace place) {
-    return Optional.ofNullable(
-        events.readUnpurged(found.event().shard(), place.event(), TicketEventDetails::of));
+    ListBuilder(LoadedOrder found) {
+      home = found.event().shard();
+      order = found.order();
+      all = places.placesOf(home, order);
+      orderNumber = TicketCode.orderNumber(order.reference());
+    }
+
+    TicketHolderList build() {
+      boolean valid = TicketEligibility.hasTickets(order);
+      List<TicketHolder> items = new ArrayList<>();
+      List<TicketHolder> cancelled = new ArrayList<>();
+      if (valid
+          || order.wasCaptured()
+          || (order.isFree() && order.state() == OrderState.CANCELLED)) {
+        all.returned()
+            .forEach(
+                (number, place) -> toBody(place, number, "none", null).ifPresent(cancelled::add));
+        List<TicketHolder> current = valid ? items : cancelled;
+        for (HeldTicket ticket : holders.ticketsOf(home, order)) {
+          toBody(ticket.place(), ticket.number(), valid ? ticket.state() : "none", ticket)
+              .ifPresent(current::add);
+        }
+      }
+      for (TicketChange resale : order.annotations().tickets().changesOf(TicketAction.RESELL)) {
+        TicketPlace place =
+            new TicketPlace(resale.event(), resale.object(), resale.ordinal(), resale.ticketType());
+        // The ticket that ended an order is still in its lines.
+        int at = all.places().indexOf(place);
+        int number =
+            all.resold().getOrDefault(resale.corrections(), at < 0 ? 0 : all.numbers().get(at));
+        toBody(place, number, "resold", null).ifPresent(items::add);
+      }
+      Set<String> listed = items.stream().map(TicketHolder::number).collect(Collectors.toSet());
+      cancelled.removeIf(ticket -> listed.contains(ticket.number()));
+      return new TicketHolderList(items, cancelled);
+    }
+
+    /**
+     * Empty if the ticket's event was purged.
+     *
+     * @param held null if the ticket has left the order
+     */
+    private Optional<TicketHolder> toBody(
+        TicketPlace place, int number, String state, @Nullable HeldTicket held) {
+      TicketEventDetails event =
+          details.computeIfAbsent(place.event(), this::findEvent).orElse(null);
+      if (event == null) {
+        return Optional.empty();
+      }
+      TicketResale resale =
+          held != null && TicketEligibility.hasTickets(order)
+              ? access.resaleStatus(order, event.key(), held, TicketAccess.Holder.STAFF)
+              : null;
+      TicketChange transfer = TicketAccess.transferOf(order, place);
+      return Optional.of(
+          new TicketHolder(
+              place.name(),
+              order.reference() + (number == 0 ? "" : "-" + number),
+              event.key(),
+              event.labelsOf(place.object()).label(),
+              resale == null ? new TicketResale(state, false, false, null) : resale,
+              held == null ? "" : held.recipientName(),
+              held == null ? "" : held.recipientMail(),
+              held == null || held.invitations().isEmpty()
+                  ? ""
+                  : held.invitations().getFirst().recipient().mail(),
+              place.ticketType(),
+              transfer == null ? null : OrderMapper.formatTime(transfer.wallMillis()),
+              scansOf(event.key(), place)));
+    }
+
+    private Optional<TicketEventDetails> findEvent(int event) {
+      return Optional.ofNullable(events.readUnpurged(home, event, TicketEventDetails::of));
+    }
+
+    private List<TicketScan> scansOf(String event, TicketPlace place) {
+      Map<PhoneScans.Ticket, List<TicketScan>> byTicket =
+          scansByEvent.computeIfAbsent(event, this::readScans);
+      return all.withPredecessors(place)
+          .map(each -> new PhoneScans.Ticket(each.object(), each.ordinal(), orderNumber))
+          .distinct()
+          .flatMap(ticket -> byTicket.getOrDefault(ticket, List.of()).stream())
+          .sorted(Comparator.comparing(TicketScan::at))
+          .toList();
+    }
+
+    private Map<PhoneScans.Ticket, List<TicketScan>> readScans(String event) {
+      Map<PhoneScans.Ticket, List<TicketScan>> byTicket = new HashMap<>();
+      for (PhoneScans phone : scans.scansOf(order.workspace(), event)) {
+        List<Scan> own =
+            phone.scans().stream().filter(scan -> scan.order() == orderNumber).toList();
+        for (Scan scan : new PhoneScans(phone.phone(), phone.entrance(), own).effectiveScans()) {
+          byTicket
+              .computeIfAbsent(PhoneScans.Ticket.of(scan), _ -> new ArrayList<>())
+              .add(
+                  new TicketScan(
+                      Instant.ofEpochSecond(scan.seconds()).toString(),
+                      phone.entrance(),
+                      scan.step() == Scan.Step.IN));
+        }
+      }
+      return byTicket;
+    }
   }
 }

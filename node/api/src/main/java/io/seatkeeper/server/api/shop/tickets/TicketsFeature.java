@@ -35,7 +35,8 @@ public final class TicketsFeature extends ApiFeature {
     ticketAccess = new TicketAccess(orders, resalePolicy);
     holders = new TicketHolders(places, context.archive(), context.personalData());
     addRoutes(
-        new TicketHolderEndpoint(orders, context.archive(), places, holders, ticketAccess).route());
+        new TicketHolderEndpoint(orders, context.archive(), places, holders, ticketAccess, scans)
+            .route());
     tickets =
         new TicketService(
             orders,
