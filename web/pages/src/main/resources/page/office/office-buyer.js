@@ -1,135 +1,98 @@
 // @ts-check
-import { html, nothing } from 'lit';
+import { css, html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { when } from './office-words.js';
+import { hasTickets } from './order-state.js';
 import { textsOf } from './texts.js';
 
-/** @typedef {{kind: string, number: number, state: string, at: string, reason: string}} Mail */
-/** @typedef {{name: string, mail: string, language: string, marketingConsentAt?: string, keptUntil?: string, mails?: Mail[]}} Buyer */
-
 const text = textsOf('orders');
-const AGAIN_MILLIS = 1500;
 
-/** With a reason, some mails say more than their state. */
-const WITH_REASON = new Map([['dropped', 'tooMany'], ['waiting', 'putOff']]);
-
-/**
- * A mail with what became of it.
- * @param {Mail} mail
- */
-function becameOf(mail) {
-  // Only the tickets of a list that was brought without mails have no number.
-  return { ...mail, became: mail.number === 0 ? 'heldBack' : (mail.reason && WITH_REASON.get(mail.state)) || mail.state };
-}
-
-/** Who bought an order: to be corrected, or forgotten. */
+/** Shows and corrects an order's buyer, and resends their tickets. Fires `buyer-changed` after either. */
 export class OfficeBuyer extends OfficePart {
-  static properties = { event: {}, reference: {}, zone: {}, tickets: { type: Boolean }, buyer: { state: true } };
+  static properties = { order: { attribute: false }, buyer: { attribute: false }, zone: {}, editing: { state: true } };
 
-  static styles = office;
+  static styles = [office, css`
+    h3 { margin: 0; font-size: 16px; }
+    #person { overflow-wrap: anywhere; }
+    #person b { display: block; font-size: 17px; }
+    dl { grid-template-columns: minmax(0, 1fr); gap: 0; }
+    dt { margin-top: 8px; font-size: 13px; overflow-wrap: anywhere; }
+  `];
 
   constructor() {
     super();
-    this.event = '';
-    this.reference = '';
+    this.order = { event: '', order: '', state: '', total: 0 };
+    /** @type {import('./order-state.js').Buyer} */
+    this.buyer = { name: '', mail: '', language: '' };
     this.zone = '';
-    /** Whether the order has tickets. */
-    this.tickets = false;
-    /** @type {Buyer | null} */
-    this.buyer = null;
+    this.editing = false;
   }
 
-  /** @param {Map<string, unknown>} changed */
-  willUpdate(changed) {
-    if (changed.has('reference') || changed.has('event')) {
-      this.buyer = null;
-      this.load();
-    }
+  /** @param {boolean} editing */
+  async edit(editing) {
+    this.editing = editing;
+    await this.updateComplete;
+    /** @type {HTMLElement | null} */ (this.renderRoot.querySelector('#name, #edit-buyer'))?.focus();
   }
 
-  load() {
-    return this.latest(() => this.desk.get(this.path()), (/** @type {Buyer} */ buyer) => {
-      this.buyer = buyer;
-    });
-  }
-
-  /** Looks again for as long as a mail is on its way. */
-  updated() {
-    clearTimeout(this.timer);
-    if (this.buyer?.mails?.some(({ state }) => state === 'waiting')) {
-      this.timer = setTimeout(() => this.load(), AGAIN_MILLIS);
-    }
-  }
-
-  disconnectedCallback() {
-    super.disconnectedCallback();
-    clearTimeout(this.timer);
-  }
-
-  path() {
-    return eventPath(this.event, 'orders', this.reference, 'buyer');
-  }
-
-  /** @param {SubmitEvent} event */
-  save(event) {
-    event.preventDefault();
-    const typed = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(id)).value;
+  /** @param {SubmitEvent} submit */
+  save(submit) {
+    submit.preventDefault();
+    const typed = Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (submit.target)));
+    const { language } = this.buyer;
     return this.attempt(async () => {
-      const language = this.buyer?.language;
-      this.buyer = await this.desk.put(this.path(), { name: typed('#name'), mail: typed('#mail'), ...(language ? { language } : {}) });
-      this.say(text('buyerSaved'));
+      this.buyer = await this.desk.put(eventPath(this.order.event, 'orders', this.order.order, 'buyer'), { ...typed, ...(language ? { language } : {}) });
+      this.edit(false);
+      this.report(text('buyerSaved'));
     });
   }
 
   sendTickets() {
     return this.attempt(async () => {
-      await this.desk.post(eventPath(this.event, 'orders', this.reference, 'mails'), { kind: 'tickets' });
-      await this.load();
+      await this.desk.post(eventPath(this.order.event, 'orders', this.order.order, 'mails'), { kind: 'tickets' });
+      this.report(text('ticketsQueued', { mail: this.buyer.mail }));
     });
   }
 
-  forget() {
-    return this.attempt(async () => {
-      await this.desk.delete(this.path());
-      this.buyer = { name: '', mail: '', language: '', mails: this.buyer?.mails && [] };
-      this.say(text('buyerForgotten'));
-    });
-  }
-
-  /**
-   * @param {Mail[]} mails
-   * @param {string} address
-   */
-  renderMails(mails, address) {
-    return html`${mails.length > 0 ? html`<ul id="mails">${mails.map(becameOf).map(({ kind, became, at, reason }) => html`<li>${kind.startsWith('message-') ? text('mailMessage') : text(`mail.${kind}`)}:
-        ${text(`mailState.${became}`, { time: when(at, this.zone), reason })}</li>`)}</ul>` : nothing}
-      ${this.tickets && address ? html`<div><button class="plain" type="button" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button></div>` : nothing}`;
-  }
-
-  /** @param {{checkout?: {termsAcceptedAt?: string, answers: {question: string, answer: string}[]}, marketingConsentAt?: string}} buyer */
-  renderCheckout({ checkout, marketingConsentAt }) {
-    const rows = [
-      ...checkout?.answers.map(({ question, answer }) => [question, answer]) ?? [],
-      [text('termsAccepted'), checkout?.termsAcceptedAt && when(checkout.termsAcceptedAt, this.zone)],
-      [text('marketingConsent'), marketingConsentAt && when(marketingConsentAt, this.zone)],
-    ].filter(([, value]) => value);
-    return rows.length > 0 ? html`<dl id="checkout">${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>` : nothing;
+  /** @param {string} message */
+  report(message) {
+    this.say(message);
+    this.tell('buyer-changed', null);
+    this.tell('attention-changed', null);
   }
 
   render() {
-    const { buyer } = this;
-    return buyer === null ? nothing : html`<form class="card stack tight" @submit=${this.save}>
-      <h2>${text('buyer')}</h2>
-      <div class="line">
-        <label class="grow">${text('buyerName')} <input id="name" maxlength="200" autocomplete="off" .value=${buyer.name}></label>
-        <label class="grow">${text('buyerMail')} <input id="mail" type="email" maxlength="254" autocomplete="off" .value=${buyer.mail}></label>
-        <button class="plain low" id="save" ?disabled=${this.busy}>${text('buyerSave')}</button>
-        ${buyer.name || buyer.mail ? html`<button class="stop low" type="button" id="forget" ?disabled=${this.busy} @click=${this.forget}>${text('buyerForget')}</button>` : nothing}</div>
-      ${this.renderCheckout(buyer)}
-      ${buyer.mails ? this.renderMails(buyer.mails, buyer.mail) : nothing}
-      ${buyer.keptUntil ? html`<p class="hint">${text('buyerKept', { time: when(buyer.keptUntil, this.zone) })}</p>` : nothing}</form>`;
+    const { keptUntil } = this.buyer;
+    return html`<section class="card stack tight"><h3>${text('buyer')}</h3>
+      ${this.editing ? this.renderForm() : this.renderPerson()} ${this.renderCheckout()}
+      ${keptUntil ? html`<p class="hint">${text('buyerKept', { time: when(keptUntil, this.zone) })}</p>` : nothing}</section>`;
+  }
+
+  renderPerson() {
+    const { name, mail, mails } = this.buyer;
+    return html`<p id="person">${name || mail ? html`<b>${name}</b> ${mail}` : text('noBuyer')}</p>
+      <div class="line"><button class="plain small" id="edit-buyer" @click=${() => this.edit(true)}>${text('buyerEdit')}</button>
+        ${mails && mail && hasTickets(this.order) ? html`<button class="plain small" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button>` : nothing}</div>`;
+  }
+
+  renderForm() {
+    return html`<form class="stack tight" @submit=${this.save}>
+      <label>${text('buyerName')} <input id="name" name="name" maxlength="200" autocomplete="off" value=${this.buyer.name}></label>
+      <label>${text('buyerMail')} <input id="mail" name="mail" type="email" maxlength="254" autocomplete="off" value=${this.buyer.mail}></label>
+      <div class="line"><button class="go small" id="save" ?disabled=${this.busy}>${text('buyerSave')}</button>
+        <button class="plain small" type="button" @click=${() => this.edit(false)}>${text('leaveIt')}</button></div></form>`;
+  }
+
+  renderCheckout() {
+    const { checkout, marketingConsentAt } = this.buyer;
+    const rows = [
+      ...checkout?.answers.map(({ question, answer }) => [question, answer]) ?? [],
+      [text('termsAccepted'), when(checkout?.termsAcceptedAt, this.zone)],
+      [text('marketingConsent'), when(marketingConsentAt, this.zone)],
+    ].filter(([, value]) => value);
+    return rows.length > 0 ? html`<dl id="checkout">${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>` : nothing;
   }
 }
 

@@ -3,14 +3,17 @@ import { css, html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import './seatkeeper-map.js';
 import { balance, newPlaces } from './correction-money.js';
+import { groupBy } from './group-by.js';
 import { OfficeChoice } from './office-choice.js';
-import { eventPath } from './office-desk.js';
+import { WishOnce, eventPath } from './office-desk.js';
 import './office-other-date.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money } from './office-words.js';
+import { changeOrder, correctionMessage } from './order-refund.js';
+import { kindOf, refundsByProvider } from './order-state.js';
 import { PriceList } from './price-list.js';
-import { chosenName, linesName } from './seat-words.js';
+import { chosenName, linesName, ticketCount } from './seat-words.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./correction-money.js').Order} Order */
@@ -23,6 +26,8 @@ export class OfficeCorrection extends OfficePart {
   static properties = {
     event: {},
     order: { attribute: false },
+    preselected: { attribute: false },
+    refundNow: { state: true },
     prices: { state: true },
     returned: { state: true },
     moving: { state: true },
@@ -33,7 +38,11 @@ export class OfficeCorrection extends OfficePart {
   static styles = [office, css`
     .house { position: relative; height: 52dvh; min-height: 300px; border-radius: 14px; overflow: hidden; box-shadow: 0 0 0 1px var(--line); }
     seatkeeper-map { position: absolute; inset: 0; }
-    .seats { display: grid; gap: 10px; border: 0; margin: 0; padding: 0; min-width: 0; }
+    h2[tabindex]:focus-visible { outline: 0; }
+    legend { margin-bottom: 10px; padding: 0; }
+    .fields { max-width: 520px; }
+    #correct { white-space: normal; }
+    .seats { display: grid; gap: 10px; border: 0; border-bottom: 1px solid var(--line); margin: 0; padding: 0 0 16px; min-width: 0; }
     .seats input[type='number'] { width: 84px; }
   `];
 
@@ -44,7 +53,11 @@ export class OfficeCorrection extends OfficePart {
     this.order = /** @type {any} */ (null);
     /** @type {PriceList | null} */
     this.prices = null;
-    /** @type {Map<number, number>} how many tickets of each line go back */
+    /** The kind of ticket of which one is selected at the start. */
+    this.preselected = '';
+    this.refundNow = true;
+    this.once = new WishOnce();
+    /** @type {Map<string, number>} how many tickets of each kind go back */
     this.returned = new Map();
     this.moving = false;
     /** The event in which the new places are. */
@@ -56,7 +69,17 @@ export class OfficeCorrection extends OfficePart {
 
   connectedCallback() {
     super.connectedCallback();
+    this.returned = new Map(this.preselected ? [[this.preselected, 1]] : []);
     this.go(this.event);
+  }
+
+  firstUpdated() {
+    this.renderRoot.querySelector('h2')?.focus();
+  }
+
+  /** The order's lines, by their kind of ticket. */
+  get kinds() {
+    return [...groupBy(this.order.lines, kindOf)];
   }
 
   /** Chooses the event in which the new places are. @param {string} where */
@@ -84,30 +107,35 @@ export class OfficeCorrection extends OfficePart {
   /** What is to be changed, as the node takes it, and what follows for the buyer. */
   get wish() {
     const { order, prices, choice } = this;
-    /** @type {Line[]} */
-    const returned = [...this.returned].filter(([, quantity]) => quantity > 0).map(([at, quantity]) => ({ ...order.lines[at], quantity }));
+    const returned = this.kinds.flatMap(([kind, lines]) => firstTickets(lines, this.returned.get(kind) ?? 0));
     const places = this.moving && prices && choice.chart ? [...choice.selected].map(([object, quantity]) => ({
       label: choice.chart.labels[object], category: choice.chart.categories[choice.chart.category[object]].key, quantity,
     })) : [];
     const { taken, cost } = prices ? newPlaces(places, returned, prices, (old, category, price) => this.pricing === 'before' || order.total === 0
       || (this.pricing === 'kept' && old.event === this.where && old.category === category && old.price + old.fee !== price)) : { taken: [], cost: 0 };
     const [kept, allowance] = [this.typed('#kept'), this.typed('#allowance')];
-    return { returned, taken, kept, allowance, back: balance(order, returned, cost, kept, allowance) };
+    const back = balance(order, returned, cost, kept, allowance);
+    const refundable = back > 0 && refundsByProvider(order);
+    return { returned, taken, kept, allowance, back, refundable, refunds: refundable && this.refundNow };
   }
 
   /** @param {Event} event */
   async change(event) {
     event.preventDefault();
-    const { returned, taken, kept, allowance } = this.wish;
+    const { returned, taken, kept, allowance, refunds } = this.wish;
     const body = {
       corrections: this.order.corrected?.times ?? 0,
       ...(returned.length > 0 ? { returned: returned.map(({ event: of, label, quantity, ticketType }) => ({ event: of, label, quantity, ...(ticketType ? { ticketType } : {}) })) } : {}),
       ...(taken.length > 0 ? { taken: taken.map((place) => ({ ...place, event: this.where })) } : {}),
       kept, allowance,
+      ...(refunds ? { refund: true } : {}),
     };
     await this.attempt(async () => {
-      const changed = await this.desk.post(eventPath(this.event, 'orders', this.order.order, 'corrections'), body);
-      this.tell('corrected', changed);
+      const before = { ...this.order, event: this.event };
+      const { order, reason } = await this.once.ask(body, (/** @type {string} */ key) => changeOrder(this.desk, before, { step: 'corrections', body, refunds, key }));
+      this.say(`${correctionMessage(before, order)} ${reason}`.trim(), order.refundDue > 0 || order.corrected?.owed ? 'warn' : 'good');
+      this.tell('attention-changed', null);
+      this.tell('corrected', order);
     });
   }
 
@@ -115,7 +143,7 @@ export class OfficeCorrection extends OfficePart {
   move() {
     this.moving = !this.moving;
     if (this.moving && ![...this.returned.values()].some(Boolean)) {
-      this.returned = new Map(this.order.lines.map(({ quantity }, at) => [at, quantity]));
+      this.returned = new Map(this.kinds.map(([kind, lines]) => [kind, ticketCount(lines)]));
     }
   }
 
@@ -131,31 +159,37 @@ export class OfficeCorrection extends OfficePart {
     const clear = Number.isFinite(wish.kept) && Number.isFinite(wish.allowance);
     const nothingYet = (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
     return html`<form class="stack" id="correction" @submit=${this.change} @input=${() => this.requestUpdate()}>
-      <h2>${text('changeTitle')}: ${this.desk.names.evening(this.event)}</h2>
-      <fieldset class="seats"><legend class="label">${text('giveBack')}</legend>${order.lines.map((line, at) => this.renderLine(line, at, price))}</fieldset>
+      <h2 tabindex="-1">${text('changeTitle')}: ${this.desk.names.evening(this.event)}</h2>
+      <fieldset class="seats"><legend class="label">${text('giveBack')}</legend>${this.kinds.map(([kind, lines]) => this.renderKind(kind, lines, price))}
+        ${this.kinds.some(([, lines]) => ticketCount(lines) > 1) ? html`<p class="hint">${text('standingOrder')}</p>` : nothing}</fieldset>
       <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${this.move}> ${text('otherSeats')}</label>
       ${this.moving ? this.renderMap() : nothing}
       ${order.awaited ? nothing : html`<div class="fields"><label>${text('keptFee')} <input id="kept" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label>
         <label>${text('allowance')} <input id="allowance" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label></div>`}
+      ${nothingYet || !wish.refundable ? nothing : html`<label class="check"><input id="refund-now" type="checkbox" .checked=${this.refundNow}
+        @change=${() => (this.refundNow = !this.refundNow)}> ${text('refundNow')}</label>`}
       ${nothingYet ? nothing : html`<p class="notice ${wish.back < 0 || !clear ? 'warn' : ''}" id="outcome" role="status">${
         order.awaited ? text('thenToPay', { amount: price(order.total - wish.back) }) : clear ? outcome(wish, price) : text('amountUnclear')}</p>`}
-      <div class="line"><button class="go" id="correct" ?disabled=${this.busy || nothingYet || !clear}>${text('changeNow')}</button>
-        <button type="button" class="plain" @click=${() => this.tell('corrected', null)}>${text('leaveIt')}</button></div></form>`;
+      <div class="line"><button class="go" id="correct" ?disabled=${this.busy || nothingYet || !clear}>${
+        wish.refunds && !nothingYet ? text('changeAndRefund', { amount: price(wish.back) }) : text('changeNow')}</button>
+        <button type="button" class="plain" ?disabled=${this.busy} @click=${() => this.tell('corrected', null)}>${text('leaveIt')}</button></div></form>`;
   }
 
   /**
-   * @param {Line} line
-   * @param {number} at
+   * @param {string} kind
+   * @param {Line[]} lines
    * @param {(amount: number) => string} price
    */
-  renderLine(line, at, price) {
-    const take = (/** @type {number} */ quantity) => (this.returned = new Map(this.returned).set(at, quantity));
-    const name = [linesName([line]), line.ticketTypeName, price(line.price + line.fee)].filter(Boolean).join(' · ');
-    return line.quantity === 1
-      ? html`<label class="check"><input type="checkbox" name="returned" value=${line.label} .checked=${Boolean(this.returned.get(at))}
+  renderKind(kind, lines, price) {
+    const [line] = lines;
+    const count = ticketCount(lines);
+    const take = (/** @type {number} */ quantity) => (this.returned = new Map(this.returned).set(kind, quantity));
+    const name = [linesName([{ ...line, quantity: 1 }]), line.ticketTypeName, ...new Set(lines.map((each) => price(each.price + each.fee)))].filter(Boolean).join(' · ');
+    return count === 1
+      ? html`<label class="check"><input type="checkbox" name="returned" value=${line.label} .checked=${Boolean(this.returned.get(kind))}
           @change=${(/** @type {any} */ { target }) => take(target.checked ? 1 : 0)}> ${name}</label>`
-      : html`<label class="check"><input type="number" name="returned" min="0" max=${line.quantity} .value=${String(this.returned.get(at) ?? 0)}
-          @change=${(/** @type {any} */ { target }) => take(Math.min(line.quantity, Math.max(0, Math.round(Number(target.value)))))}> ${text('ofTickets', { count: line.quantity, name })}</label>`;
+      : html`<label class="check"><input type="number" name="returned" min="0" max=${count} .value=${String(this.returned.get(kind) ?? 0)}
+          @input=${(/** @type {any} */ { target }) => take(Math.min(count, Math.max(0, Math.round(Number(target.value)))))}> ${text('ofTickets', { count, name })}</label>`;
   }
 
   renderMap() {
@@ -172,12 +206,30 @@ export class OfficeCorrection extends OfficePart {
 }
 
 /**
- * @param {{back: number, kept: number}} wish
+ * The engine takes tickets of one kind from their first line, whatever its price.
+ * @param {Line[]} lines
+ * @param {number} count
+ */
+function firstTickets(lines, count) {
+  let left = count;
+  return lines.flatMap((line) => {
+    const quantity = Math.min(left, line.quantity);
+    left -= quantity;
+    return quantity > 0 ? [{ ...line, quantity }] : [];
+  });
+}
+
+/**
+ * @param {{back: number, kept: number, refundable: boolean, refunds: boolean}} wish
  * @param {(amount: number) => string} price
  */
-function outcome({ back, kept }, price) {
-  const moved = back > 0 ? text('goesBack', { amount: price(back) }) : back < 0 ? text('isOwed', { amount: price(-back) }) : text('evenMoney');
-  return kept > 0 ? `${moved} ${text('isKept', { amount: price(kept) })}` : moved;
+function outcome({ back, kept, refundable, refunds }, price) {
+  const amount = price(Math.abs(back));
+  return [
+    refunds ? text('goesBack', { amount }) : back > 0 ? text('becomesDue', { amount }) : back < 0 ? text('isOwed', { amount }) : text('evenMoney'),
+    kept > 0 && text('isKept', { amount: price(kept) }),
+    back > 0 && !refundable && text('refundYourself'),
+  ].filter(Boolean).join(' ');
 }
 
 customElements.define('office-correction', OfficeCorrection);

@@ -3,6 +3,7 @@ import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { orderWords, when } from './office-words.js';
+import { staffNames } from './staff-names.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
@@ -69,9 +70,8 @@ export class OfficeHistory extends OfficePart {
   }
 
   async learnStaff() {
-    if (this.staff.size === 0 && this.desk.session?.role === 'owner' && this.items.some(({ key }) => key?.startsWith('staff:'))) {
-      const { items } = await this.desk.get('/v1/staff').catch(() => ({ items: [] }));
-      this.staff = new Map(items.map(({ id, name }) => [`staff:${id}`, name]));
+    if (this.staff.size === 0) {
+      this.staff = await staffNames(this.desk, this.items);
       this.requestUpdate();
     }
   }

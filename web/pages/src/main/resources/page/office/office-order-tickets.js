@@ -1,105 +1,197 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { actionMenu, menuStyle } from './action-menu.js';
+import { groupBy } from './group-by.js';
 import { language } from './language.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
+import { hasTickets, holderOf, kindOf, pricesOf } from './order-state.js';
+import { linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
 
-/**
- * @typedef {{ticket: string, number: string, event: string, label: string, name: string, mail: string, invited: string,
- *   resale: {status: string, returnable: boolean, transferable: boolean}}} Ticket
- */
+/** @typedef {import('./order-state.js').Ticket} Ticket */
+/** @typedef {import('./order-state.js').Line} Line */
 
 const text = textsOf('resale');
+const orders = textsOf('orders');
 
-/** @type {Record<string, () => string>} */
-const STATES = { offered: () => text('ticket.offered'), sent: () => text('ticket.sent'), received: () => text('ticket.received'), resold: () => text('ticket.resold') };
+const PAGE = 20;
 
-/** Returns and transfers of an order's tickets, on the buyer's behalf. Fires `resale` after a change. */
+/**
+ * An order's tickets, which staff can return or transfer on the buyer's behalf. Fires `resale` after that, and `refund-ticket` with the kind of a
+ * ticket to refund.
+ */
 export class OfficeOrderTickets extends OfficePart {
-  static properties = { order: { attribute: false }, tickets: { state: true } };
+  static properties = {
+    event: {},
+    order: { attribute: false },
+    buyer: { attribute: false },
+    tickets: { attribute: false },
+    changeable: { attribute: false },
+    form: { state: true },
+    shown: { state: true },
+  };
 
-  static styles = [office, css`
-    section { margin-top: 16px; }
-    li { padding: 10px 0; list-style: none; }
-    li + li { border-top: 1px solid var(--line); }
+  static styles = [office, menuStyle, css`
+    h3 { margin: 0; font-size: 16px; }
     ul { margin: 0; padding: 0; }
-    .state, .person { display: block; overflow-wrap: anywhere; }
-    summary { padding: 10px 0; cursor: pointer; }
+    li { padding: 12px 0; border-top: 1px solid var(--line); list-style: none; }
+    li:last-child { padding-bottom: 0; }
+    .about { flex: 1 1 260px; min-width: 0; overflow-wrap: anywhere; }
+    .about .line { gap: 2px 10px; margin-bottom: 2px; }
+    .about a { color: inherit; font-weight: 620; text-decoration: none; }
+    .about a:hover { text-decoration: underline; }
+    .actions { margin-left: auto; gap: 8px; }
+    .state { padding: 1px 8px; border-radius: 6px; background: var(--raised); font-size: 12.5px; font-weight: 600; }
+    .state.valid { background: color-mix(in srgb, var(--good) 18%, transparent); }
+    form { margin-top: 10px; }
   `];
 
   constructor() {
     super();
-    this.order = { event: '', order: '' };
-    /** @type {Ticket[]} */
+    this.event = '';
+    /** @type {import('./order-state.js').Order} */
+    this.order = /** @type {any} */ (null);
+    /** @type {import('./order-state.js').Buyer | null} */
+    this.buyer = null;
+    /** Empty before tickets are issued, and without access to personal data. @type {Ticket[]} */
     this.tickets = [];
+    this.changeable = false;
+    /** @type {{number: string, action: 'return' | 'transfer'} | null} */
+    this.form = null;
+    this.shown = PAGE;
   }
 
   /** @param {Map<string, unknown>} changed */
-  willUpdate(changed) {
-    if (changed.has('order')) {
-      this.tickets = [];
-      this.load();
+  updated(changed) {
+    if (changed.has('form')) {
+      /** @type {HTMLElement | null} */ (this.renderRoot.querySelector('form :is(input, button)'))?.focus();
     }
   }
 
-  load() {
-    return this.latest(() => this.read(), (/** @type {Ticket[]} */ tickets) => (this.tickets = tickets));
-  }
-
-  /** None if there is nothing to show or do, and for a role that sees no personal data. */
-  async read() {
-    const { event, order } = this.order;
-    /** @type {{items: Ticket[]}} */
-    const { items } = await this.desk.get(eventPath(event, 'orders', order, 'holders'))
-      .catch((/** @type {{status?: number}} */ error) => (error.status === 403 ? { items: [] } : Promise.reject(error)));
-    return items.some(({ resale }) => resale.status !== 'none' || resale.returnable || resale.transferable) ? items : [];
-  }
-
   /**
    * @param {Ticket} ticket
-   * @param {'return' | 'transfer'} what
+   * @param {'return' | 'transfer'} action
    * @param {object | null} body null to take it back
    */
-  change({ event, ticket }, what, body) {
-    const path = eventPath(event, 'orders', this.order.order, 'tickets', ticket, what);
+  change({ event, ticket }, action, body) {
+    const path = eventPath(event, 'orders', this.order.order, 'tickets', ticket, action);
     return this.attempt(async () => {
       await (body ? this.desk.put(path, body) : this.desk.delete(path));
+      this.form = null;
       this.tell('resale', null);
-      await this.load();
     });
   }
 
-  /**
-   * @param {SubmitEvent} submit
-   * @param {Ticket} ticket
-   */
-  transfer(submit, ticket) {
-    submit.preventDefault();
-    return this.change(ticket, 'transfer', { mail: String(new FormData(/** @type {HTMLFormElement} */ (submit.target)).get('mail')).trim(), language });
-  }
-
   render() {
-    return this.tickets.length === 0 ? nothing : html`<section class="card stack tight"><h2>${text('tickets')}</h2>
-      <ul aria-live="polite">${this.tickets.map((ticket) => this.renderTicket(ticket))}</ul></section>`;
+    const { order, tickets } = this;
+    const returned = order.corrected?.returned ?? [];
+    const lines = new Map([...returned, ...order.lines].map((line) => [kindOf(line), line]));
+    const alike = groupBy(tickets.filter(isValid), kindOf);
+    return html`<section class="card stack tight"><h3>${orders('tickets')}</h3>
+      <ul aria-live="polite">${tickets.length > 0
+        ? tickets.slice(0, this.shown).map((ticket) => this.renderTicket(ticket, lines.get(kindOf(ticket)), alike.get(kindOf(ticket))?.length === 1))
+        : [...order.lines.map((line) => this.renderLine(line, lineState(order))), ...returned.map((line) => this.renderLine(line, orders('givenBack')))]}</ul>
+      ${this.renderMore('more-tickets', tickets.length > this.shown, async () => (this.shown *= 5))}</section>`;
   }
 
-  /** @param {Ticket} ticket */
-  renderTicket(ticket) {
-    const { status, returnable, transferable } = ticket.resale;
-    const { busy } = this;
-    return html`<li><div class="line ends"><span><b>${this.desk.names.seat(ticket.label)}</b> <small>${ticket.number}</small> <span class="state">${STATES[status]?.()}</span>${ticket.invited ? html`<small class="person">${ticket.invited}</small>` : nothing}
-      ${ticket.mail ? html`<small class="person">${text('heldBy', { name: [ticket.name, ticket.mail].filter(Boolean).join(', ') })}</small>` : nothing}</span>
-      ${status === 'offered' ? html`<button class="plain low withdraw" ?disabled=${busy} @click=${() => this.change(ticket, 'return', null)}>${text('withdraw')}</button>`
-      : status === 'sent' ? html`<button class="plain low cancel" ?disabled=${busy} @click=${() => this.change(ticket, 'transfer', null)}>${text('cancelTransfer')}</button>` : nothing}</div>
-      ${returnable && status === 'none' ? html`<details class="return"><summary>${text('return')}</summary><p class="hint">${text('returnMeans')}</p>
-        <button class="plain low" ?disabled=${busy} @click=${() => this.change(ticket, 'return', {})}>${text('offer')}</button></details>` : nothing}
-      ${transferable && status !== 'sent' ? html`<details class="transfer"><summary>${text('transfer')}</summary>
-        <form class="line" @submit=${(/** @type {SubmitEvent} */ submit) => this.transfer(submit, ticket)}>
-          <label class="grow">${text('recipient')} <input name="mail" type="email" required maxlength="254" autocomplete="off"></label>
-          <button class="plain low" ?disabled=${busy}>${text('send')}</button></form></details>` : nothing}</li>`;
+  /**
+   * @param {Line} line
+   * @param {string} state
+   */
+  renderLine(line, state) {
+    return html`<li class="about"><div class="line">${this.renderPlace(line, linesName([line]))} <span class="state">${state}</span></div>
+      <p class="hint">${this.typeAndPrice(line).join(' · ')}</p></li>`;
   }
+
+  /**
+   * @param {{event: string, label: string}} place
+   * @param {string} name
+   */
+  renderPlace({ event, label }, name) {
+    return html`<a href=${eventPlace(event, 'seat', label)}>${name}</a>${event === this.event ? nothing : html`<small>${this.desk.names.evening(event)}</small>`}`;
+  }
+
+  /** @param {Line | undefined} line */
+  typeAndPrice(line) {
+    return line ? [line.ticketTypeName, line.total > 0 && pricesOf(this.order)(line.price + line.fee)].filter(Boolean) : [];
+  }
+
+  /**
+   * @param {Ticket} ticket
+   * @param {Line | undefined} line
+   * @param {boolean} unique whether no other valid ticket is of its kind
+   */
+  renderTicket(ticket, line, unique) {
+    const valid = isValid(ticket);
+    const holder = valid && holderOf(ticket, this.buyer);
+    return html`<li><div class="line"><div class="about">
+          <div class="line">${this.renderPlace(ticket, line ? linesName([{ ...line, quantity: 1 }]) : ticket.label)}
+            ${statesOf(ticket).map((state) => html`<span class="state ${valid ? 'valid' : ''}">${state}</span>`)}</div>
+          <p class="hint">${[ticket.number, ...this.typeAndPrice(line)].join(' · ')}</p>
+          ${holder ? html`<p class="hint">${text('heldBy', { name: holder })}</p>` : nothing}
+          ${valid && ticket.invited ? html`<p class="hint">${orders('sentTo', { mail: ticket.invited })}</p>` : nothing}</div>
+        ${valid && this.changeable ? this.renderActions(ticket, Boolean(line?.total), unique) : nothing}</div>
+      ${valid && this.form?.number === ticket.number ? this.renderForm(ticket, this.form.action) : nothing}</li>`;
+  }
+
+  /**
+   * @param {Ticket} ticket
+   * @param {boolean} paid
+   * @param {boolean} unique
+   */
+  renderActions(ticket, paid, unique) {
+    const { number, resale: { status, returnable, transferable } } = ticket;
+    const item = (/** @type {string} */ name, /** @type {string} */ label, /** @type {() => unknown} */ action) => html`
+      <button class=${name} ?disabled=${this.busy} @click=${action}>${label}</button>`;
+    const unused = !ticket.scans?.length;
+    const items = [
+      status === 'offered' && item('withdraw', text('withdraw'), () => this.change(ticket, 'return', null)),
+      status === 'sent' && item('cancel', text('cancelTransfer'), () => this.change(ticket, 'transfer', null)),
+      unused && transferable && status !== 'sent' && item('transfer', text('transfer'), () => (this.form = { number, action: 'transfer' })),
+      unused && returnable && status === 'none' && item('return', text('return'), () => (this.form = { number, action: 'return' })),
+    ].filter(Boolean);
+    // Among standing tickets, a refund would take one of the buyer's instead of the recipient's.
+    const refundable = status !== 'offered' && (unique || !ticket.transferredAt);
+    return html`<div class="line actions" role="group" aria-label=${number}>
+      ${refundable ? item('plain small refund', paid ? orders('refundTicket') : orders('cancelTicket'), () => this.tell('refund-ticket', kindOf(ticket))) : nothing}
+      ${items.length > 0 ? actionMenu(`menu-${number}`, orders('more'), items) : nothing}</div>`;
+  }
+
+  /**
+   * @param {Ticket} ticket
+   * @param {'return' | 'transfer'} action
+   */
+  renderForm(ticket, action) {
+    const send = (/** @type {SubmitEvent} */ submit) => {
+      submit.preventDefault();
+      const mail = new FormData(/** @type {HTMLFormElement} */ (submit.target)).get('mail');
+      this.change(ticket, action, action === 'transfer' ? { mail, language } : {});
+    };
+    return html`<form class="line" @submit=${send}>
+      ${action === 'transfer' ? html`<label class="grow">${text('recipient')} <input name="mail" type="email" required maxlength="254" autocomplete="off"></label>`
+        : html`<p class="hint grow">${text('returnMeans')}</p>`}
+      <button class="go low" ?disabled=${this.busy}>${action === 'transfer' ? text('send') : text('offer')}</button>
+      <button class="plain low" type="button" @click=${() => (this.form = null)}>${orders('leaveIt')}</button></form>`;
+  }
+}
+
+/** @param {Ticket} ticket */
+function isValid({ cancelled, resale }) {
+  return !cancelled && resale.status !== 'resold';
+}
+
+/** @param {Ticket} ticket */
+function statesOf({ cancelled, resale: { status }, scans }) {
+  const states = [cancelled && orders('ticketCancelled'), status !== 'none' && text(`ticket.${status}`), scans?.at(-1)?.entered && orders('checkedIn')].filter(Boolean);
+  return states.length > 0 ? states : [orders('ticketValid')];
+}
+
+/** @param {import('./order-state.js').Order} order */
+function lineState(order) {
+  return hasTickets(order) ? orders('ticketValid') : ['open', 'confirmed'].includes(order.state) ? orders('ticketReserved') : orders('ticketCancelled');
 }
 
 customElements.define('office-order-tickets', OfficeOrderTickets);

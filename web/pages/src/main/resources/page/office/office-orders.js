@@ -1,8 +1,9 @@
-import { html, nothing } from 'lit';
+// @ts-check
+import { css, html, nothing } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
+import { eventPath } from './office-desk.js';
 import './office-guests.js';
 import './office-order.js';
-import './order-search.js';
-import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
@@ -14,84 +15,81 @@ const text = textsOf('orders');
 
 const PAGE = 50;
 
-/** An event's orders, the newest first, and one of them. */
-export class OfficeOrders extends OfficePart {
-  static properties = {
-    event: {},
-    about: {},
-    zone: {},
-    past: { type: Boolean },
-    state: { state: true },
-    orders: { state: true },
-    next: { state: true },
-  };
+/** @typedef {import('./order-table.js').Listed} Listed */
+/** @typedef {{items: Listed[], next?: string, names?: {order: string, name: string}[]}} OrderPage */
 
-  static styles = [office, tableStyle];
+/** An event's orders, newest first, or the page of the one that `about` names. */
+export class OfficeOrders extends OfficePart {
+  static properties = { event: {}, about: {}, zone: {}, past: { type: Boolean }, state: { state: true }, pages: { state: true } };
+
+  static styles = [office, tableStyle, css`
+    .filter { display: flex; gap: 8px; align-items: center; }
+  `];
 
   constructor() {
     super();
+    this.event = '';
     this.about = '';
+    this.zone = '';
+    /** Whether the event was deleted permanently. */
     this.past = false;
     this.state = '';
-    this.orders = null;
-    this.next = null;
-    /** Who bought them, by their references. */
-    this.names = new Map();
+    /** @type {OrderPage[]} */
+    this.pages = [];
   }
 
-  connectedCallback() {
-    super.connectedCallback();
-    this.load();
-  }
-
-  /** The first page, or with `more` the next one. */
-  load(more = false) {
-    const state = this.state ? `&state=${this.state}` : '';
-    const after = more && this.next ? `&after=${encodeURIComponent(this.next)}` : '';
-    return this.latest(() => this.desk.get(`${eventPath(this.event, 'orders')}?direction=newest&limit=${PAGE}${state}${after}`), ({ items, next, names = [] }) => {
-      this.names = new Map([...more ? this.names : [], ...names.map(({ order, name }) => [order, name])]);
-      this.orders = more ? [...this.orders, ...items] : items;
-      this.next = next;
-      this.desk.names.learnOf(items.filter((order) => eveningOf(order) !== this.event)).then(() => this.requestUpdate(), () => {});
-    });
-  }
-
-  /** An order that was chosen far down in the list is shown at the top. */
-  updated(changed) {
-    if (changed.get('about') !== undefined && this.about) {
+  /** @param {Map<string, unknown>} changed */
+  willUpdate(changed) {
+    if (!this.about && ['event', 'about', 'state'].some((name) => changed.has(name))) {
+      this.pages = [];
+      this.load();
+    }
+    if (this.about && changed.has('about')) {
       scrollTo(0, 0);
     }
   }
 
-  filter(event) {
-    this.state = event.target.value;
-    this.load();
+  /** @param {OrderPage[]} before the pages to continue from */
+  load(before = []) {
+    const after = before.at(-1)?.next;
+    const query = new URLSearchParams({ direction: 'newest', limit: String(PAGE), ...(this.state ? { state: this.state } : {}), ...(after ? { after } : {}) });
+    return this.latest(async () => {
+      /** @type {OrderPage} */
+      const page = await this.desk.get(`${eventPath(this.event, 'orders')}?${query}`);
+      await this.desk.names.learnOf(page.items.filter((order) => eveningOf(order) !== this.event));
+      return page;
+    }, (/** @type {OrderPage} */ page) => (this.pages = [...before, page]));
   }
 
   render() {
-    return html`<div class="stack">
-      <order-search .desk=${this.desk} .event=${this.event} @found=${({ detail }) => (location.hash = eventPlace(eveningOf(detail), 'orders', detail.order))}></order-search>
-      ${this.about ? html`<office-order ?past=${this.past} .desk=${this.desk} .event=${this.event} .zone=${this.zone} .reference=${this.about} @order=${() => this.load()}></office-order>` : nothing}
-      <section class="card stack">
+    const { desk, event, past } = this;
+    if (this.about) {
+      return keyed(`${event}/${this.about}/${past}`, html`<office-order ?past=${past} .desk=${desk} .event=${event} .zone=${this.zone} .reference=${this.about}></office-order>`);
+    }
+    return html`<div class="stack"><section class="card stack">
         <div class="line ends"><h2>${text('title')}</h2><div class="line">
-          <label>${text('state')} <select id="state" @change=${this.filter}><option value="">${text('all')}</option>
+          <label class="filter">${text('state')} <select id="state" @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => (this.state = target.value)}>
+            <option value="">${text('all')}</option>
             ${ORDER_STATES.map((state) => html`<option value=${state} ?selected=${state === this.state}>${orderWords(state).word}</option>`)}</select></label>
-          ${this.past ? nothing : html`<a class="button low" id="to-audience" href=${eventPlace(this.event, 'audience')}>${text('toAudience')}</a>`}
-          <a class="button low" href="${eventPath(this.event, 'orders.xlsx')}" download="${this.event}-orders.xlsx">${text('spreadsheet')}</a></div></div>
+          ${past ? nothing : html`<a class="button" id="to-audience" href=${eventPlace(event, 'audience')}>${text('toAudience')}</a>`}
+          <a class="button" href=${eventPath(event, 'orders.xlsx')} download="${event}-orders.xlsx">${text('spreadsheet')}</a></div></div>
+        ${this.state === 'refund-due' ? html`<p class="notice"><a href="#/refunds">${text('allRefundsDue')}</a></p>` : nothing}
         ${this.renderList()}</section>
-      ${this.past || this.desk.session?.role !== 'owner' ? nothing : html`<office-guests .desk=${this.desk} .event=${this.event} @guests-booked=${() => this.load()}></office-guests>`}</div>`;
+      ${past || desk.session?.role !== 'owner' ? nothing : html`<office-guests .desk=${desk} .event=${event} @guests-booked=${() => this.load()}></office-guests>`}</div>`;
   }
 
   renderList() {
-    const { orders } = this;
-    if (!orders) {
+    const { pages } = this;
+    if (pages.length === 0) {
       return html`<p class="hint">${text('moment')}</p>`;
     }
+    const orders = pages.flatMap(({ items }) => items);
     if (orders.length === 0) {
       return html`<p class="empty">${this.state ? text('noneSuch') : text('none')}</p>`;
     }
-    return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('title')}>${orderTable(orders, { zone: this.zone, names: this.names, event: this.event, evenings: this.desk.names })}</div>
-      ${this.next ? html`<div><button class="plain" @click=${() => this.load(true)}>${text('more')}</button></div>` : nothing}`;
+    const names = new Map(pages.flatMap((page) => page.names ?? []).map(({ order, name }) => [order, name]));
+    return html`<div class="scroll" tabindex="0" role="region" aria-label=${text('title')}>${orderTable(orders, { zone: this.zone, names, event: this.event, evenings: this.desk.names })}</div>
+      ${this.renderMore('more-orders', Boolean(pages.at(-1)?.next), () => this.load(pages))}`;
   }
 }
 

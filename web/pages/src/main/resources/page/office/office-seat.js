@@ -3,6 +3,7 @@ import { eventPath } from './office-desk.js';
 import './office-history.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
+import { seatHolder } from './seat-holder.js';
 import { statusWords } from './seat-words.js';
 import { textsOf } from './texts.js';
 
@@ -20,6 +21,7 @@ export class OfficeSeat extends OfficePart {
   };
 
   static styles = [office, css`
+    #holder b { font-size: 17px; overflow-wrap: anywhere; }
     .facts { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(300px, 100%), 1fr)); gap: 16px; }
   `];
 
@@ -46,7 +48,8 @@ export class OfficeSeat extends OfficePart {
 
   load() {
     const asked = eventPath(this.event, 'objects', this.about);
-    return this.latest(() => this.desk.names.learnSeats(this.event).then(() => this.desk.get(asked)).catch(unlessUnknown), (seat) => {
+    const withHolder = async (seat) => ({ ...seat, holder: await seatHolder(this.desk, this.event, seat) });
+    return this.latest(() => this.desk.names.learnSeats(this.event).then(() => this.desk.get(asked)).then(withHolder).catch(unlessUnknown), (seat) => {
       this.seat = seat;
       this.missing = seat === null;
       this.changed += 1;
@@ -91,6 +94,7 @@ export class OfficeSeat extends OfficePart {
     const orderPath = order && `#/event/${key}/orders/${encodeURIComponent(order)}`;
     const taken = seat.status === 'held' || seat.status === 'booked';
     return html`<section class="card stack" id="seat"><h2>${this.desk.names.seat(seat.label)}</h2>
+        ${seat.holder ? html`<p class="notice" id="holder">${text('seat.holder')} <b>${seat.holder}</b></p>` : nothing}
         <div class="facts"><dl><dt>${text('seat.status')}</dt><dd>${statusWords(seat)}</dd>
             ${seat.section ? html`<dt>${text('seat.section')}</dt><dd>${seat.section}</dd>` : nothing}<dt>${text('seat.category')}</dt><dd>${this.desk.names.category(seat.category)}</dd>
             ${seat.accessible ? html`<dt>${text('seat.place')}</dt><dd>${text('seat.forWheelchair')}</dd>` : nothing}

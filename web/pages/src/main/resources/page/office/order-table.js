@@ -1,9 +1,11 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { groupBy } from './group-by.js';
 import { pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
-import { money, orderWords, when } from './office-words.js';
-import { linesName } from './seat-words.js';
+import { when } from './office-words.js';
+import { orderBadge, pricesOf } from './order-state.js';
+import { linesName, ticketCount } from './seat-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
@@ -11,8 +13,8 @@ const MOST_NAMED = 6;
 
 /**
  * @typedef {{
- *   order: string, event: string, eventName: string, state: string, lines: import('./seat-words.js').Line[], total: number, currency: string,
- *   currencyDigits: number, refundDue: number, openedAt: string, failedRefunds?: string[], corrected?: {owed: number},
+ *   order: string, event: string, eventName: string, state: string, lines: import('./order-state.js').Line[], total: number, currency: string,
+ *   currencyDigits: number, refundDue: number, refunded: number, openedAt: string, failedRefunds?: string[], corrected?: {owed: number, kept: number},
  * }} Listed
  * @typedef {{
  *   zone: string, names?: Map<string, string>, event?: string, evenings?: import('./office-names.js').OfficeNames, choose?: (order: Listed) => void,
@@ -26,6 +28,7 @@ export const tableStyle = css`
   @media (max-width: 640px) {
     .orders thead, .orders .wide { display: none; }
     .orders tr { display: grid; grid-template-columns: minmax(0, 1fr) auto; gap: 4px 12px; padding: 11px 0; border-bottom: 1px solid var(--line); }
+    .orders tr:last-child { border: 0; }
     .orders td { padding: 0; border: 0; }
     .orders .what { grid-area: 2 / 1; }
     .orders .state { grid-area: 2 / 2; }
@@ -47,7 +50,7 @@ export function eveningOf({ event, lines = [] }) {
  * @param {Way} way
  */
 export function orderTable(orders, way) {
-  return html`<table class="orders"><thead><tr><th>${text('order')}</th><th>${text('seats')}</th><th>${text('state')}</th>
+  return html`<table class="orders"><thead><tr><th>${text('order')}</th><th>${text('tickets')}</th><th>${text('state')}</th>
       <th class="number">${text('total')}</th><th class="wide">${text('opened')}</th></tr></thead>
     <tbody>${orders.map((order) => renderOrder(order, way))}</tbody></table>`;
 }
@@ -57,7 +60,7 @@ export function orderTable(orders, way) {
  * @param {Way} way
  */
 function renderOrder(order, { zone, names, event, evenings, choose }) {
-  const price = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
+  const price = pricesOf(order);
   const name = names?.get(order.order);
   const owed = order.corrected?.owed ?? 0;
   const chosen = (/** @type {Event} */ click) => {
@@ -69,10 +72,21 @@ function renderOrder(order, { zone, names, event, evenings, choose }) {
   return html`<tr>
     <td><a href=${eventPlace(event ?? eveningOf(order), 'orders', order.order)} @click=${chosen}>${name ? html`${name}<small>${order.order}</small>` : html`<code>${order.order}</code>`}</a></td>
     <td class="what">${evenings && eveningOf(order) !== event ? html`<b>${evenings.evening(eveningOf(order), order.eventName)}</b><br>` : nothing}
-      ${linesName(order.lines.slice(0, MOST_NAMED))}${order.lines.length > MOST_NAMED ? ' …' : ''}</td>
-    <td class="state">${pill(orderWords(order.state, order.total))}</td>
+      ${renderTickets(order.lines)}</td>
+    <td class="state">${pill(orderBadge(order))}</td>
     <td class="number">${price(order.total)}
       ${owed > 0 ? html`<small>${text('isToPay', { money: price(owed) })}</small>` : nothing}
       ${order.refundDue > 0 ? html`<small>${text('toReturn', { money: price(order.refundDue) })}${order.failedRefunds ? ` · ${text('cameBack')}` : ''}</small>` : nothing}</td>
     <td class="wide">${when(order.openedAt, zone)}</td></tr>`;
+}
+
+/**
+ * The quantity of each ticket type, above the places.
+ * @param {Listed['lines']} lines
+ */
+function renderTickets(lines) {
+  const types = groupBy(lines, (line) => line.ticketTypeName || line.categoryName);
+  const places = [...new Map(lines.map((line) => [line.label, { ...line, quantity: 1 }])).values()];
+  const where = linesName(places.slice(0, MOST_NAMED)) + (places.length > MOST_NAMED ? ' …' : '');
+  return html`${[...types].map(([name, alike]) => `${ticketCount(alike)} × ${name}`).join(', ')} ${types.has(where) ? nothing : html`<small>${where}</small>`}`;
 }

@@ -1,4 +1,5 @@
 // @ts-check
+import { groupBy } from './group-by.js';
 import { lineParts, placeName, placesName } from './map-words.js';
 import { textsOf } from './texts.js';
 
@@ -26,7 +27,13 @@ export function statusWords({ status, forSale, area }) {
  * @param {Line[]} lines
  */
 export function linesName(lines) {
-  return counted(lines.map((line) => [lineParts(line), line.quantity]));
+  const places = groupBy(lines, ({ event, label }) => `${event} ${label}`);
+  return counted([...places.values()].map((alike) => [lineParts(alike[0]), ticketCount(alike)]));
+}
+
+/** @param {{quantity: number}[]} lines */
+export function ticketCount(lines) {
+  return lines.reduce((sum, { quantity }) => sum + quantity, 0);
 }
 
 /**

@@ -3,6 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.SelectOption;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
@@ -45,7 +46,8 @@ class BoxOfficeCorrectionTest {
 
   /** The order, the list, the figures, the spreadsheet and the buyer's page say what it costs. */
   private void assertEverywhere(String total, long captured, long kept, long refunded) {
-    clerk.find("#order tfoot").getByText(total).waitFor();
+    clerk.find("#order tfoot tr:first-child").getByText(total).waitFor();
+    clerk.click("#all-orders");
     clerk.find("[aria-label=Orders]").getByText(total).waitFor();
     JsonObject money = new JsonObject(server.get(show.path("/figures"))).getJsonObject("money");
     assertThat(money.getLong("captured")).isEqualTo(captured);
@@ -70,9 +72,8 @@ class BoxOfficeCorrectionTest {
         .getByText("The buyer will be refunded €61.50. You retain €5.00.")
         .waitFor();
     clerk.click("#correct");
-    clerk.awaitText(order + " has been updated. A refund of €61.50 is due.");
-    clerk.click("#refund");
-    clerk.awaitText(order + " has been refunded");
+    clerk.awaitText(order + " has been updated, and €61.50 refunded.");
+    clerk.find("#order .pill").getByText("Partly refunded").waitFor();
 
     assertThat(show.status("S-A-1")).isEqualTo("booked");
     assertThat(show.status("S-A-2")).isEqualTo("free");
@@ -105,10 +106,37 @@ class BoxOfficeCorrectionTest {
   }
 
   @Test
-  void shouldReturnMoneyWithoutASeat() {
+  void shouldRefundOneTicketOnceAlthoughTheResponseIsLost() {
+    clerk.click("#correction >> text=Discard");
+    clerk
+        .page()
+        .route(
+            "**/corrections",
+            route -> {
+              route.fetch();
+              route.abort();
+            },
+            new Page.RouteOptions().setTimes(1));
+
+    clerk.click("office-order-tickets li:nth-child(2) .refund");
+    clerk.click("text=Confirm and refund €66.50");
+
+    clerk
+        .find("office-order-tickets li:has-text('" + order + "-2')")
+        .getByText("Cancelled")
+        .waitFor();
+    assertThat(show.status("S-A-2")).isEqualTo("free");
+    assertEverywhere("€66.50", 6650, 0, 6650);
+    assertThat(clerk.find(".orders tbody").innerText()).contains("1 × Adult", "Partly refunded");
+  }
+
+  @Test
+  void shouldReturnMoneyWithoutASeatLater() {
     clerk.fill("#allowance", "3.00");
+    clerk.find("#refund-now").uncheck();
     clerk.click("#correct");
     clerk.awaitText(order + " has been updated. A refund of €3.00 is due.");
+    clerk.find("#order .pill").getByText("Refund due").waitFor();
     clerk.click("#refund");
     clerk.awaitText(order + " has been refunded");
 
@@ -206,7 +234,7 @@ class BoxOfficeCorrectionTest {
 
     assertThat(List.of(show.status("S-A-1"), show.status("S-A-2"))).containsOnly("free");
     assertThat(List.of(later.status("S-C-3"), later.status("S-C-4"))).containsOnly("booked");
-    clerk.find("#order tbody small:text-is('later')").first().waitFor();
+    clerk.find("office-order-tickets small:text-is('later')").first().waitFor();
     clerk.assertContent();
   }
 

@@ -27,12 +27,13 @@ class BoxOfficeHistoryTest {
     String till = new JsonObject(server.post("/v1/keys", wanted)).getString("key");
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server.url(""), till)) {
       clerk.logIn().go("event/evening/orders/" + order);
+      clerk.click("#order-menu");
       clerk.click("#cancel");
       clerk.click("#cancel-only");
       clerk.awaitText(order + " has been cancelled");
 
       clerk.find("office-order #history").getByText("till-2").first().waitFor();
-      clerk.find("office-order #history").getByText("row A, seat 1").first().click();
+      clerk.find("office-order-tickets").getByText("row A, seat 1").first().click();
       clerk.find("office-seat #history").getByText("till-2").first().waitFor();
 
       clerk.go("event/evening/seat");

@@ -144,11 +144,31 @@ class BoxOfficeOrdersTest {
     clerk.find("#to-order").waitFor();
     assertThat(clerk.find("#seat #release").count()).isZero();
     clerk.click("#to-order");
+    clerk.click("#order-menu");
     clerk.click("#cancel");
     clerk.click("#cancel-only");
     clerk.awaitText(order + " has been cancelled and its seats released.");
 
     assertThat(show.status("S-A-1")).isEqualTo("free");
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldNameASeatsHolderUntilTheBuyerIsErased() {
+    show.putOnSale();
+    show.setPrices(6500);
+    String buyer = show.path("/orders/" + show.buy("S-A-1") + "/buyer");
+    server.put(buyer, "{'name':'Ada <b>'}");
+    clerk.logIn().go("event/" + show.key() + "/seat/S-A-1");
+    clerk.find("#holder").getByText("Ada <b>").waitFor();
+
+    clerk.click("#to-order");
+    clerk.click("#order-menu");
+    clerk.click("#forget");
+    clerk.click("#forget-now");
+
+    clerk.awaitText("No name or email address.");
+    assertThat(server.get(buyer)).doesNotContain("Ada");
     clerk.assertContent();
   }
 
@@ -169,6 +189,7 @@ class BoxOfficeOrdersTest {
     clerk.awaitText("times in Asia/Tokyo");
     clerk.find("#order dl").getByText(opened).first().waitFor();
     clerk.find("#history").getByText(opened).first().waitFor();
+    clerk.click("#all-orders");
     clerk.find("[aria-label=Orders]").getByText(opened).waitFor();
     clerk.assertContent();
   }
@@ -183,24 +204,21 @@ class BoxOfficeOrdersTest {
     clerk.logIn().go("event/" + show.key() + "/orders");
     clerk.awaitText(kept);
 
+    clerk.go("find");
     clerk.fill("#reference", cancelled);
     clerk.click("#find");
+    clerk.click("#order-menu");
     clerk.click("#cancel");
     clerk.click("#cancel-refund");
     clerk.find("#order .pill").getByText("Refunded").waitFor();
-    clerk.find("#history").getByText("Order: Refunded").waitFor();
-    assertThat(clerk.find("#history tbody tr td:nth-child(3)").allInnerTexts())
+    clerk.find("#history").getByText("Refunded").waitFor();
+    assertThat(clerk.find("#history b").allInnerTexts())
         .containsExactly(
-            "Order: Refunded",
-            "Order: Refund due",
-            "Released",
-            "Order: Paid",
-            "Order: Awaiting payment",
-            "Sold",
-            "Order: Open");
+            "Refunded", "Order cancelled", "Payment received", "Tickets booked", "Order created");
 
     clerk.go("event/" + show.key() + "/orders/" + late);
-    clerk.find("#order").getByText(late).waitFor();
+    clerk.find("#order").getByText("Order " + late).waitFor();
+    clerk.click("#order-menu");
     clerk.click("#cancel");
     clerk.click("#cancel-only");
     clerk.find("#order .pill").getByText("Refund due").waitFor();
@@ -236,6 +254,7 @@ class BoxOfficeOrdersTest {
     clerk.find("#order").getByText("€66.50").first().waitFor();
 
     // Its money can still be returned.
+    clerk.click("#order-menu");
     clerk.find("#cancel").waitFor();
     clerk.assertContent(404);
   }
@@ -293,11 +312,14 @@ class BoxOfficeOrdersTest {
       live.post(paid.path("/orders/" + order + "/payments"), "{'payment':'card-1'}");
       treasurer.logIn().go("event/paid/orders/" + order);
 
+      treasurer.click("#order-menu");
       treasurer.click("#cancel");
       treasurer.click("#cancel-refund");
       treasurer.awaitText("A refund is still due. No payment provider is set up");
       treasurer.find("#order .pill").getByText("Refund due").waitFor();
-      treasurer.find("[aria-label=Orders]").getByText("Refund due").waitFor();
+      treasurer.click("#all-orders");
+      treasurer.click(".orders tr:has-text('Refund due') a");
+      treasurer.click("#refunded-otherwise");
       treasurer.fill("#refund-reference", "transfer-7");
       treasurer.click("text=Record refund");
       treasurer.find("#order .pill").getByText("Refunded").waitFor();
@@ -318,6 +340,7 @@ class BoxOfficeOrdersTest {
     String orders = "event/" + show.key() + "/orders/";
     clerk.overtake(orders + left, "/orders/" + left, orders + open, "#order");
     assertThat(clerk.find("#order h2").first().innerText()).contains(open);
+    clerk.click("#order-menu");
     clerk.click("#cancel");
     clerk.click("#cancel-only");
     clerk.awaitText(open + " has been cancelled and its seats released.");

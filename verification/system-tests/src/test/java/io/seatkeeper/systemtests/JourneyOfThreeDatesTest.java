@@ -158,9 +158,7 @@ class JourneyOfThreeDatesTest {
       clerk.click("#change");
       clerk.find("[name=returned]").first().check();
       clerk.click("#correct");
-      clerk.awaitText(bob + " has been updated. A refund of €65.00 is due.");
-      clerk.click("#refund");
-      clerk.awaitText(bob + " has been refunded");
+      clerk.awaitText(bob + " has been updated, and €65.00 refunded.");
 
       clerk.go("event/" + THIRD + "/end").click("#call-off");
       clerk.fill("office-calloff textarea", "The singer is ill.");

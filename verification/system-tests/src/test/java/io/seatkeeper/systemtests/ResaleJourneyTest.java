@@ -85,21 +85,26 @@ class ResaleJourneyTest {
       Opened order = resale.sell("buyer@example.org", "A-1", "A-2", "A-3");
       clerk.logIn().go("event/gala/orders/" + order.order());
 
-      clerk.click("office-order-tickets li:nth-child(1) .return summary");
-      clerk.click("office-order-tickets li:nth-child(1) .return button");
+      clerk.click("office-order-tickets li:nth-child(1) summary");
+      clerk.click("office-order-tickets li:nth-child(1) .return");
+      clerk.click("office-order-tickets li:nth-child(1) form .go");
       clerk.awaitText("Offered for return");
-      clerk.click("office-order-tickets li:nth-child(2) .transfer summary");
-      clerk.fill("office-order-tickets li:nth-child(2) .transfer input", "friend@example.org");
-      clerk.click("office-order-tickets li:nth-child(2) .transfer button");
+      clerk.click("office-order-tickets li:nth-child(2) summary");
+      clerk.click("office-order-tickets li:nth-child(2) .transfer");
+      clerk.fill("office-order-tickets li:nth-child(2) input", "friend@example.org");
+      clerk.click("office-order-tickets li:nth-child(2) form .go");
       clerk.awaitText("Sent, but not accepted yet");
       assertThat(states(resale, order)).containsExactly("offered", "sent", "none");
-      clerk.click("office-order-tickets li:nth-child(3) .transfer summary");
+      clerk.click("office-order-tickets li:nth-child(3) summary");
+      clerk.click("office-order-tickets li:nth-child(3) .transfer");
       clerk.checkLayout("resale-office-order-phone");
 
+      clerk.click("office-order-tickets li:nth-child(1) summary");
       clerk.click("office-order-tickets .withdraw");
-      clerk.find("office-order-tickets li:nth-child(1) .return").waitFor();
+      clerk.find("office-order-tickets li:nth-child(1)").getByText("Valid").waitFor();
+      clerk.click("office-order-tickets li:nth-child(2) summary");
       clerk.click("office-order-tickets .cancel");
-      clerk.find("office-order-tickets li:nth-child(2) .return").waitFor();
+      clerk.find("office-order-tickets li:nth-child(2)").getByText("Valid").waitFor();
       assertThat(states(resale, order)).containsOnly("none");
 
       clerk.go("event/gala/resale").find("#count-waiting").waitFor();

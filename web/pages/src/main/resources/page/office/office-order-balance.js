@@ -1,0 +1,122 @@
+// @ts-check
+import { css, html, nothing } from 'lit';
+import { eventPath } from './office-desk.js';
+import './office-extension.js';
+import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
+import { office } from './office-style.js';
+import { isHouseMoney, minorUnits } from './office-words.js';
+import { paymentName } from './order-payment.js';
+import { pricesOf } from './order-state.js';
+import { textsOf } from './texts.js';
+
+const text = textsOf('orders');
+
+/** @typedef {import('./order-state.js').Order} Order */
+
+/** Settles the money that is outstanding on an order, in either direction. Fires `settled` with the order. */
+export class OfficeOrderBalance extends OfficePart {
+  static properties = { order: { attribute: false }, event: {}, zone: {} };
+
+  static styles = [office, css`
+    .card { box-shadow: 0 0 0 1px var(--warn); }
+    h3 { margin: 0; font-size: 16px; }
+    summary { padding: 6px 0; font-size: 14px; cursor: pointer; }
+    form { max-width: 780px; margin-top: 6px; }
+  `];
+
+  constructor() {
+    super();
+    /** @type {Order} */
+    this.order = /** @type {any} */ (null);
+    this.event = '';
+    this.zone = '';
+  }
+
+  /**
+   * @param {string} step
+   * @param {object} body
+   * @param {string} message for when no refund remains due
+   */
+  submit(step, body, message) {
+    const { order } = this.order;
+    return this.attempt(async () => {
+      const changed = await this.desk.post(eventPath(this.event, 'orders', order, step), body);
+      this.renderRoot.querySelectorAll('form').forEach((form) => form.reset());
+      this.say(changed.refundDue > 0 ? text('stillDue', { order }) : message, changed.refundDue > 0 ? 'warn' : 'good');
+      this.tell('attention-changed', null);
+      this.tell('settled', changed);
+    });
+  }
+
+  /** @param {string} selector */
+  typed(selector) {
+    return /** @type {HTMLInputElement | null} */ (this.renderRoot.querySelector(selector))?.value.trim() ?? '';
+  }
+
+  /** @param {SubmitEvent} submit */
+  recordRefund(submit) {
+    submit.preventDefault();
+    const { order, paymentsDue, currencyDigits } = this.order;
+    const { payment, amount: due } = paymentsDue.find((each) => each.payment === this.typed('#refund-payment')) ?? paymentsDue[0];
+    const amount = this.typed('#refund-amount') === '' ? due : minorUnits(this.typed('#refund-amount'), currencyDigits);
+    if (amount > 0 && amount <= due) {
+      this.submit('refunds', { refund: this.typed('#refund-reference'), ...(amount < due || paymentsDue.length > 1 ? { payment, amount } : {}) }, text('noted', { order }));
+    } else {
+      this.say(text('amountUpTo', { amount: pricesOf(this.order)(due) }), 'warn');
+    }
+  }
+
+  /** @param {SubmitEvent} submit */
+  recordPayment(submit) {
+    submit.preventDefault();
+    const { order, corrected } = this.order;
+    this.submit('payments', { payment: this.typed('#paid-reference'), amount: corrected?.owed }, text('paidNoted', { order }));
+  }
+
+  render() {
+    const { awaited, refundDue, corrected } = this.order;
+    return html`<section class="card stack tight">${awaited ? this.renderReservation() : nothing}
+      ${refundDue > 0 ? this.renderRefundDue() : nothing} ${corrected?.owed ? this.renderOwed(corrected.owed) : nothing}</section>`;
+  }
+
+  /** A changed reservation needs the amount received, which the list of payments asks for. */
+  renderReservation() {
+    const { order, payment, corrected, total } = this.order;
+    return html`<div class="line ends"><h3>${text('isToPay', { money: pricesOf(this.order)(total) })}</h3>
+        ${corrected ? html`<a class="button go" href="#/payments">${text('markAsPaid')}</a>` : html`<button class="go" id="mark-paid" ?disabled=${this.busy}
+          @click=${() => this.submit('payments', { payment }, text('markedAsPaid', { order }))}>${text('markAsPaid')}</button>`}</div>
+      <office-extension .desk=${this.desk} .order=${this.order} .zone=${this.zone}
+        @extended=${(/** @type {CustomEvent} */ { detail }) => this.tell('settled', detail)}></office-extension>`;
+  }
+
+  renderRefundDue() {
+    const { order, refundDue, paymentsDue, failedRefunds, corrected } = this.order;
+    // After an exchange, the provider may also have taken the difference.
+    const byProvider = !failedRefunds && paymentsDue.some(({ payment }) => (corrected || payment === this.order.payment) && !isHouseMoney({ order, payment }));
+    const form = html`<form class="line" @submit=${this.recordRefund}>
+      <label class="grow">${text('refundReference')} <small>${text('returnedHint')}</small><input id="refund-reference" required maxlength="128" autocomplete="off"></label>
+      ${paymentsDue.length > 1 ? html`<label class="low">${text('payment')} <select id="refund-payment">
+        ${paymentsDue.map(({ payment }) => html`<option value=${payment}>${paymentName(payment)}</option>`)}</select></label>` : nothing}
+      <label>${text('amount')} <small>${text('amountHint')}</small><input id="refund-amount" inputmode="decimal" autocomplete="off" size="8"></label>
+      <button class="plain low" ?disabled=${this.busy}>${text('note')}</button> ${this.renderCounterLink()}</form>`;
+    return html`<div class="line ends"><div><h3>${text('toReturn', { money: pricesOf(this.order)(refundDue) })}</h3>
+          ${failedRefunds ? html`<p id="came-back">${text('cameBackMeans')}</p>` : html`<p>${byProvider ? text('notRefundedYet') : text('refundYourself')}</p>`}</div>
+        ${byProvider ? html`<button class="go" id="refund" ?disabled=${this.busy} @click=${() => this.submit('refund', {}, text('refunded', { order }))}>${text('returnMoney')}</button>` : nothing}</div>
+      ${byProvider ? html`<details><summary id="refunded-otherwise">${text('returned')}</summary>${form}</details>` : form}`;
+  }
+
+  /** @param {number} owed */
+  renderOwed(owed) {
+    const amount = pricesOf(this.order)(owed);
+    return html`<h3>${text('isToPay', { money: amount })}</h3><form class="line" @submit=${this.recordPayment}>
+      <label class="grow">${text('paidLater', { amount })} <small>${text('paidLaterHint')}</small><input id="paid-reference" required maxlength="128" autocomplete="off"></label>
+      <button class="plain low" id="note-payment" ?disabled=${this.busy}>${text('notePayment')}</button> ${this.renderCounterLink()}</form>`;
+  }
+
+  renderCounterLink() {
+    return html`<a class="button low" id="at-till" href=${eventPlace(this.event, 'till', this.order.order)}>${text('atTill')}</a>`;
+  }
+}
+
+customElements.define('office-order-balance', OfficeOrderBalance);

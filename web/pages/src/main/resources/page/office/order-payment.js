@@ -1,0 +1,74 @@
+// @ts-check
+import { css, html, nothing } from 'lit';
+import { groupBy } from './group-by.js';
+import { when } from './office-words.js';
+import { pricesOf } from './order-state.js';
+import { ticketCount } from './seat-words.js';
+import { textsOf } from './texts.js';
+
+/** An order's amounts and references. */
+
+const text = textsOf('orders');
+const books = textsOf('books');
+
+/** @typedef {import('./order-state.js').Order} Order */
+
+export const paymentStyle = css`
+  .amounts td { padding: 5px 0; border: 0; vertical-align: top; overflow-wrap: anywhere; }
+  .amounts td.number { padding-left: 16px; }
+  .amounts tbody tr:last-child td { padding-bottom: 10px; }
+  .amounts tfoot tr:first-child td { padding-top: 10px; border-top: 1px solid var(--line); font-weight: 660; }
+  .amounts small { display: block; color: var(--muted); font-size: 12.5px; }
+  .references { padding-top: 12px; border-top: 1px solid var(--line); font-size: 13.5px; }
+`;
+
+/**
+ * @param {Order} order
+ * @param {string} zone
+ */
+export function renderPayment(order, zone) {
+  const { buyer, reference, code, saved } = order;
+  return html`<section class="card stack tight"><h3>${text('payment')}</h3>
+    ${order.currency ? renderAmounts(order) : html`<p>${books('way.free')}</p>`}
+    <dl class="references"><dt>${text('opened')}</dt><dd>${when(order.openedAt, zone)}</dd>
+      ${order.payment ? html`<dt>${text('payment')}</dt><dd>${paymentName(order.payment)}</dd>` : nothing}
+      ${code ? html`<dt>${text('code')}</dt><dd id="code"><code>${code}</code>${saved ? ` · ${text('savedBy', { amount: pricesOf(order)(saved) })}` : ''}</dd>` : nothing}
+      ${reference ? html`<dt>${text('shopReference')}</dt><dd id="shop-reference"><code>${reference}</code></dd>` : nothing}
+      ${buyer && !buyer.startsWith('token:') ? html`<dt>${text('buyer')}</dt><dd><code>${buyer}</code></dd>` : nothing}
+      ${order.failedRefunds?.map((refund) => html`<dt>${text('refund')}</dt><dd>${text('cameBack')}: <code>${refund}</code></dd>`)}</dl></section>`;
+}
+
+/** @param {Order} order */
+function renderAmounts(order) {
+  const { lines, orderFee, total, corrected } = order;
+  const price = pricesOf(order);
+  const row = (/** @type {string} */ name, /** @type {number} */ amount, note = '') => html`
+    <tr><td>${name}${note ? html`<small>${note}</small>` : nothing}</td><td class="number">${price(amount)}</td></tr>`;
+  const unlessZero = (/** @type {string} */ name, amount = 0) => (amount === 0 ? nothing : row(name, amount));
+  const allowance = corrected?.allowance ?? 0;
+  // A fee retained when the last ticket went back is not part of the total.
+  const keptInTotal = lines.reduce((rest, line) => rest - line.total, total - orderFee + allowance);
+  const paid = ['captured', 'refund-due', 'refunded'].includes(order.state) ? corrected?.paid ?? total : 0;
+  const groups = groupBy(lines, (line) => JSON.stringify([line.category, line.ticketType, line.price]));
+  return html`<table class="amounts" aria-label=${text('lines')}>
+    <tbody>${[...groups.values()].map((alike) => {
+      const [line] = alike;
+      const count = ticketCount(alike);
+      return row(`${count} × ${[...new Set([line.ticketTypeName, line.categoryName])].filter(Boolean).join(' · ')}`, count * line.price);
+    })}
+      ${unlessZero(books('fees'), lines.reduce((sum, { fee, quantity }) => sum + fee * quantity, 0))} ${unlessZero(text('orderFee'), orderFee)}
+      ${unlessZero(text('keptOfIt'), keptInTotal)} ${unlessZero(text('allowed'), -allowance)}</tbody>
+    <tfoot>${row(text('total'), total)} ${paid === total ? nothing : unlessZero(text('paidInAll'), paid)}
+      ${order.refunds.map(({ refund, amount }) => row(text('state.refunded'), -amount, paymentName(refund)))}
+      ${order.paymentsDue.map(({ payment, amount }) => row(text('toBeReturned'), amount, payment === order.payment ? '' : paymentName(payment)))}
+      ${unlessZero(text('keptOfIt'), (corrected?.kept ?? 0) - keptInTotal)} ${unlessZero(text('stillToPay'), corrected?.owed)}</tfoot></table>`;
+}
+
+/**
+ * The venue's own payment methods by name, and any other payment by its reference.
+ * @param {string} reference
+ */
+export function paymentName(reference) {
+  const [, way] = reference.match(/^(transfer|cash|terminal)\//) ?? [];
+  return way ? books(`way.${way}`) : reference.startsWith('counter/') ? text('atCounter') : reference;
+}

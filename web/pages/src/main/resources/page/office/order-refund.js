@@ -1,0 +1,59 @@
+// @ts-check
+import { eventPath } from './office-desk.js';
+import { pricesOf, refundsByProvider } from './order-state.js';
+import { textsOf } from './texts.js';
+
+/** Changes of an order that the node follows with a refund, so that closing the tab cannot separate the two. */
+
+const text = textsOf('orders');
+
+/** Longer than the node waits for a payment provider. */
+const REFUND_MILLIS = 60_000;
+
+/** @typedef {import('./order-state.js').Order} Order */
+
+/**
+ * Returns the changed order, and the reason if a refund is still due.
+ * @param {import('./office-desk.js').OfficeDesk} desk
+ * @param {{event: string, order: string}} before
+ * @param {{step: string, body: object, refunds: boolean, key?: string}} request
+ * @returns {Promise<{order: Order, reason: string}>}
+ */
+export async function changeOrder(desk, before, { step, body, refunds, key }) {
+  const path = eventPath(before.event, 'orders', before.order);
+  const order = await desk.ask('POST', `${path}/${step}`, body, key, { patienceMillis: REFUND_MILLIS });
+  if (!refunds || order.refundDue === 0) {
+    return { order, reason: order.refundDue > 0 && !refundsByProvider(order) ? text('refundYourself') : '' };
+  }
+  try {
+    // Only this route says why a refund fails. It never refunds twice.
+    return { order: await desk.post(`${path}/refund`, {}), reason: '' };
+  } catch (/** @type {any} */ error) {
+    if (error.status === undefined) {
+      throw error;
+    }
+    return error.code === 'REFUND_NOT_DUE' ? { order: await desk.get(path), reason: '' } : { order, reason: error.message };
+  }
+}
+
+/**
+ * @param {{refunded?: number}} before
+ * @param {Order} after
+ */
+export function correctionMessage(before, after) {
+  const { order, refundDue, corrected } = after;
+  const price = pricesOf(after);
+  const refunded = after.refunded - (before.refunded ?? 0);
+  if (refundDue > 0) {
+    return text('changedDue', { order, amount: price(refundDue) });
+  }
+  if (corrected?.owed) {
+    return text('changedOwed', { order, amount: price(corrected.owed) });
+  }
+  return refunded > 0 ? text('changedRefunded', { order, amount: price(refunded) }) : text('changed', { order });
+}
+
+/** @param {Order} cancelled */
+export function cancellationMessage({ order, state }) {
+  return state === 'refund-due' ? text('cancelledDue', { order }) : state === 'refunded' ? text('cancelledRefunded', { order }) : text('cancelled', { order });
+}

@@ -1,0 +1,98 @@
+// @ts-check
+import { isHouseMoney, money, orderWords } from './office-words.js';
+import { textsOf } from './texts.js';
+
+/** An order as the API gives it to staff, and what follows from its fields. */
+
+const text = textsOf('orders');
+
+/**
+ * @typedef {import('./correction-money.js').Line & {categoryName: string}} Line
+ * @typedef {{
+ *   order: string, event: string, state: string, lines: Line[], orderFee: number, total: number, currency: string, currencyDigits: number,
+ *   openedAt: string, refundDue: number, refunded: number, key: string, link: string, payment: string, buyer?: string, reference?: string,
+ *   code?: string, saved?: number, awaited?: {way: string, until: string}, paymentsDue: {payment: string, amount: number}[],
+ *   refunds: {refund: string, amount: number}[], failedRefunds?: string[],
+ *   corrected?: {times: number, returned: Line[], kept: number, allowance: number, paid: number, owed: number},
+ * }} Order
+ * @typedef {{
+ *   ticket: string, number: string, event: string, label: string, ticketType?: string, name: string, mail: string, invited: string,
+ *   transferredAt?: string, scans?: {at: string, entrance: string, entered: boolean}[], cancelled?: boolean,
+ *   resale: {status: string, returnable: boolean, transferable: boolean},
+ * }} Ticket
+ * @typedef {{kind: string, number: number, state: string, at: string, reason: string}} Mail
+ * @typedef {{
+ *   name: string, mail: string, language: string, marketingConsentAt?: string, keptUntil?: string, mails?: Mail[],
+ *   checkout?: {termsAcceptedAt?: string, answers: {question: string, answer: string}[]},
+ * }} Buyer
+ */
+
+/**
+ * @param {{currency: string, currencyDigits: number}} order
+ * @returns {(amount: number) => string}
+ */
+export function pricesOf({ currency, currencyDigits }) {
+  return (amount) => money(amount, currency, currencyDigits);
+}
+
+/** @param {{state: string, total: number}} order */
+export function hasTickets({ state, total }) {
+  return state === 'captured' || (state === 'confirmed' && total === 0);
+}
+
+/**
+ * False for the venue's own takings, and after the buyer's bank has sent a refund back.
+ * @param {{order: string, payment?: string, failedRefunds?: string[]}} order
+ */
+export function refundsByProvider({ order, payment, failedRefunds }) {
+  return Boolean(payment) && !failedRefunds && !isHouseMoney({ order, payment });
+}
+
+/**
+ * The state alone stays "captured" through partial refunds and exchanges.
+ * @param {{state: string, total: number, refundDue: number, refunded?: number, corrected?: {owed: number, kept?: number}}} order
+ */
+export function orderBadge({ state, total, refundDue, refunded = 0, corrected }) {
+  const partly = { ...orderWords('refunded'), word: text('partlyRefunded') };
+  if (refundDue > 0) {
+    return orderWords('refund-due');
+  }
+  if (state === 'captured' && corrected?.owed) {
+    return { ...orderWords('refund-due'), word: text('stillToPay') };
+  }
+  if (state === 'captured' && corrected && refunded > 0) {
+    return total > 0 ? partly : orderWords('refunded');
+  }
+  if (state === 'refunded' && corrected?.kept) {
+    return refunded > 0 ? partly : orderWords('cancelled');
+  }
+  return orderWords(state, total);
+}
+
+/**
+ * Equal for tickets that a correction cannot tell apart.
+ * @param {{event: string, label: string, ticketType?: string}} ticket
+ */
+export function kindOf({ event, label, ticketType }) {
+  return JSON.stringify([event, label, ticketType]);
+}
+
+/**
+ * All tickets of an order, by number.
+ * @param {{items: Ticket[], cancelled?: Ticket[]}} holders
+ * @returns {Ticket[]}
+ */
+export function allTickets({ items, cancelled = [] }) {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  return [...items, ...cancelled.map((ticket) => ({ ...ticket, cancelled: true }))].sort((one, other) => compare(one.number, other.number));
+}
+
+/**
+ * The name and address of a ticket's holder; empty if they are unknown or erased.
+ * @param {Ticket | undefined} ticket
+ * @param {Buyer | null} buyer
+ */
+export function holderOf(ticket, buyer) {
+  const person = ticket?.transferredAt || ticket?.mail ? ticket : buyer;
+  return [person?.name, person?.mail].filter(Boolean).join(', ');
+}

@@ -1,0 +1,121 @@
+// @ts-check
+import { groupBy } from './group-by.js';
+import { orderWords } from './office-words.js';
+import { holderOf, pricesOf } from './order-state.js';
+import { textsOf } from './texts.js';
+
+/** Merges an order's audit records, emails and scans into one timeline. */
+
+const text = textsOf('orders');
+
+const OF_ORDER = 'order-';
+
+/** With a reason, these states of an email have texts of their own. */
+const WITH_REASON = new Map([['dropped', 'tooMany'], ['waiting', 'putOff']]);
+
+/**
+ * @typedef {import('./order-state.js').Order} Order
+ * @typedef {import('./order-state.js').Ticket} Ticket
+ * @typedef {{event: string, index: number, at: string, what: string, label?: string, quantity?: number, detail?: string, total?: number, key?: string}} AuditRecord
+ * @typedef {{at: string, title: string, note?: string, tone?: string, key?: string, places?: AuditRecord[], settles?: boolean}} Entry
+ */
+
+/**
+ * Returns the entries, newest first.
+ * @param {Order} order
+ * @param {AuditRecord[]} records each event's oldest first
+ * @param {Ticket[]} tickets
+ * @param {import('./order-state.js').Mail[]} mails
+ * @returns {Entry[]}
+ */
+export function timelineOf(order, records, tickets, mails) {
+  const scans = tickets.flatMap(({ number, scans: own = [] }) => own.map(({ at, entrance, entered }) => (
+    { at, title: entered ? text('checkedIn') : text('checkedOut'), note: [number, entrance].filter(Boolean).join(' · '), tone: entered ? 'good' : '' })));
+  // Scans and emails may be timed to the second. They follow the changes of that second.
+  const second = (/** @type {Entry} */ { at }) => Math.floor(Date.parse(at) / 1000);
+  return [...auditEntries(order, records, tickets), ...mails.map(mailEntry), ...scans].sort((one, other) => second(one) - second(other)).reverse();
+}
+
+/**
+ * @param {Order} order
+ * @param {AuditRecord[]} records
+ * @param {Ticket[]} tickets
+ */
+function auditEntries(order, records, tickets) {
+  /** @type {Entry[]} */
+  const entries = [];
+  /** @type {AuditRecord | undefined} */
+  let previous;
+  const byTime = records.toSorted((one, other) => Date.parse(one.at) - Date.parse(other.at));
+  for (const together of groupBy(byTime, ({ at, index }) => `${at} ${index}`).values()) {
+    let places = together.filter(({ what }) => what === 'booked' || what === 'released');
+    for (const record of together.filter(({ what }) => what.startsWith(OF_ORDER))) {
+      const words = record.detail ? ticketChange(record, tickets) : orderChange(order, record, previous, places.length > 0);
+      entries.push({ at: record.at, key: record.key, places, ...words });
+      places = [];
+      previous = record;
+    }
+  }
+  nameSettlements(order, entries.filter(({ settles }) => settles));
+  return entries;
+}
+
+/**
+ * @param {AuditRecord} record
+ * @param {Ticket[]} tickets
+ */
+function ticketChange({ detail, at }, tickets) {
+  const ticket = detail === 'transfer' ? tickets.find(({ transferredAt }) => transferredAt === at) : undefined;
+  return { title: text(`ticket.${detail}`), note: [ticket?.number, holderOf(ticket, null)].filter(Boolean).join(' · ') };
+}
+
+/**
+ * The audit log has only states and totals, so the kind of a change follows from the record before it.
+ * @param {Order} order
+ * @param {AuditRecord} record
+ * @param {AuditRecord | undefined} previous
+ * @param {boolean} moved whether places were booked or released
+ * @returns {Omit<Entry, 'at'>}
+ */
+function orderChange(order, { what, total }, previous, moved) {
+  const state = what.slice(OF_ORDER.length).replace('_', '-');
+  const amount = total === undefined || !order.currency ? '' : pricesOf(order)(total);
+  const settlement = { title: text('timeline.settled'), settles: true };
+  if (previous?.what === what) {
+    const repriced = total !== previous.total;
+    return moved || repriced || ['open', 'confirmed'].includes(state) ? { title: text('orderChanged'), note: repriced ? text('timeline.newTotal', { amount }) : '' } : settlement;
+  }
+  switch (state) {
+    case 'open': return { title: text('timeline.created') };
+    case 'confirmed': return { title: text('timeline.booked') };
+    case 'captured': return { title: text('timeline.paid'), note: amount, tone: 'good' };
+    case 'cancelled': return { title: text('timeline.cancelled') };
+    case 'refund-due': return { title: moved ? text('timeline.cancelled') : orderWords(state).word };
+    case 'refunded': return moved ? { title: text('timeline.cancelled') } : { ...settlement, title: orderWords(state).word };
+    default: return { title: text('turned', { state: orderWords(state).word }) };
+  }
+}
+
+/**
+ * Refunds and further payments leave the same record. They can be told apart unless an order has both.
+ * @param {Order} order
+ * @param {Entry[]} settlements oldest first
+ */
+function nameSettlements(order, settlements) {
+  const { refunds, failedRefunds } = order;
+  if (!failedRefunds && [0, settlements.length].includes(refunds.length)) {
+    settlements.forEach((entry, at) => Object.assign(entry, refunds[at]
+      ? { title: text('state.refunded'), note: pricesOf(order)(refunds[at].amount) } : { title: text('timeline.paid'), tone: 'good' }));
+  }
+}
+
+/**
+ * @param {import('./order-state.js').Mail} mail
+ * @returns {Entry}
+ */
+function mailEntry({ kind, number, state, at, reason }) {
+  // Only the tickets of a list that was imported without emails have no number.
+  const outcome = number === 0 ? 'heldBack' : (reason && WITH_REASON.get(state)) || state;
+  const subject = kind.startsWith('message-') ? text('mailMessage') : text(`mail.${kind}`);
+  return { at, title: text('timeline.mail', { subject }), note: text(`mailState.${outcome}`, { reason }), tone: reason ? 'warn' : '' };
+}
