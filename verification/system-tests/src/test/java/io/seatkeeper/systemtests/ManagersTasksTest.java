@@ -107,7 +107,7 @@ class ManagersTasksTest {
     press("Find");
     press("Exchange or refund");
     clerk.find("[name=returned]").last().check();
-    clerk.awaitText("The buyer will be refunded €45.00.");
+    clerk.awaitText("A refund of €45.00 will be due.");
     clerk.checkLayout("task-give-back");
     press("Confirm changes");
     press("Cash refund");

@@ -138,6 +138,14 @@ final class Payments {
             order -> {
               boolean cancels = order.is(Stage.BOOKED) || run.random.nextBoolean();
               String step = cancels ? "cancellation" : order.is(Stage.OPEN) ? "failure" : "voiding";
+              if (cancels && run.random.nextBoolean()) {
+                run.step(order, "cancellation-with-refund", new JsonObject());
+                order.end();
+                if (order.byCard) {
+                  order.refund();
+                }
+                return;
+              }
               run.step(order, step, new JsonObject());
               if (step.equals("failure")
                   && run.ledger.fans.stream().noneMatch(fan -> fan.token.equals(order.token))) {

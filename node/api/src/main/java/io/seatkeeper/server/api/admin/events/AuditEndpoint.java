@@ -190,7 +190,8 @@ public final class AuditEndpoint {
             SeatDetailsEndpoints.tokenText(change.token()),
             SeatDetailsEndpoints.emptyToNull(change.order()),
             null,
-            key);
+            key,
+            null);
       }
       case EventChanged change ->
           new AuditItem(
@@ -210,7 +211,8 @@ public final class AuditEndpoint {
               null,
               null,
               change.detail(),
-              key);
+              key,
+              null);
       case OrderChanged change ->
           new AuditItem(
               change.eventVersion(),
@@ -231,7 +233,8 @@ public final class AuditEndpoint {
               change.action() == TicketAction.NONE
                   ? null
                   : change.action().name().toLowerCase(Locale.ROOT),
-              key);
+              key,
+              change.total());
     };
   }
 }

@@ -176,7 +176,9 @@ public final class EventResponses {
       @ApiDoc(
               "The name of the secret key that made the change. Absent for buyers' actions,"
                   + " automatic changes, and changes before feature version 10.")
-          @Nullable String key) {}
+          @Nullable String key,
+      @ApiDoc("For a change of an order, its total afterwards, in minor units.")
+          @Nullable Long total) {}
 
   @Json
   @ResponseSchema

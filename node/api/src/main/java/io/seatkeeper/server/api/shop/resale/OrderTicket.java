@@ -17,7 +17,6 @@ import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A valid ticket, with its order as it was read. */
@@ -45,18 +44,11 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
 
   /** Whether it was scanned under its current or an earlier code. */
   boolean wasScanned(Set<PhoneScans.Ticket> scanned) {
-    TicketPlace place = place();
     long number = TicketCode.orderNumber(order.order().reference());
-    return Stream.concat(
-            Stream.of(place),
-            places.former().stream()
-                .filter(former -> former.replacement().equals(place))
-                .map(TicketPlaces.FormerTicket::ticket))
+    return places
+        .withPredecessors(place())
         .anyMatch(
-            each ->
-                each.event() == place.event()
-                    && scanned.contains(
-                        new PhoneScans.Ticket(each.object(), each.ordinal(), number)));
+            each -> scanned.contains(new PhoneScans.Ticket(each.object(), each.ordinal(), number)));
   }
 
   /** Rejects a ticket that was scanned, or whose payment is disputed. */
