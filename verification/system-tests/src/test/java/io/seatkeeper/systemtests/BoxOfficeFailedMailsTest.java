@@ -45,7 +45,8 @@ class BoxOfficeFailedMailsTest {
           "/v1/events/gala/orders/" + order + "/buyer", "{'name':'Ada','mail':'" + ADDRESS + "'}");
       Until.holds("it has failed", () -> node.get("/v1/mails/failures").contains(order));
 
-      owner.logIn().go("connections");
+      owner.logIn().go("event/gala").awaitText("1 email to a buyer was not delivered");
+      owner.go("connections");
       owner.awaitText("No such user here");
       owner.find("#failed-mails").scrollIntoViewIfNeeded();
       owner.checkLayout("office-failed-mails" + (phone ? "-phone" : ""));

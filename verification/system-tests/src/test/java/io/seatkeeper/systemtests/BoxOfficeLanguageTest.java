@@ -54,12 +54,12 @@ class BoxOfficeLanguageTest {
       named(clerk, AriaRole.BUTTON, "Anmelden").click();
       clerk.click("office-events td >> text=A small show");
 
-      clerk.click("#more");
-      named(clerk, AriaRole.LINK, "Preise").click();
+      clerk.find("#revenue").waitFor();
+      clerk.navigate("Tickets und Preise");
       clerk.fill("[aria-label='Stalls, Adult']", "72,50");
       named(clerk, AriaRole.BUTTON, "Speichern").click();
       clerk.awaitText("Gespeichert. Neue Bestellungen kosten so viel");
-      named(clerk, AriaRole.LINK, "Saal").click();
+      clerk.navigate("Saalplan");
       clerk.awaitMap();
       named(clerk, AriaRole.BUTTON, "Verkaufen").click();
       clerk.page().getByLabel("Nach Namen hinzufügen").fill("S-A-1");
@@ -83,7 +83,7 @@ class BoxOfficeLanguageTest {
       clerk.checkLayout("office-" + language + "-events");
       for (String place : List.of("live", "map", "orders/" + paid, "prices")) {
         clerk.go("event/show/" + place);
-        clerk.find("office-event nav [aria-current=page]").waitFor();
+        clerk.find("office-event .head h1").waitFor();
         if (place.equals("map")) {
           clerk.awaitMap();
           clerk.click("#tool-block");
@@ -98,14 +98,14 @@ class BoxOfficeLanguageTest {
   void shouldStayWhereSomebodyChoosesAnotherLanguage() {
     try (BoxOfficeClerk clerk = reading("en", Look.DARK)) {
       clerk.logIn().go("event/show/orders");
-      clerk.awaitText("Find an order by name, email or reference");
+      clerk.awaitText("Tickets and prices");
       clerk.find("language-choice select").selectOption("fr");
 
-      clerk.awaitText("Chercher par nom, e-mail ou référence");
+      clerk.awaitText("Billets et prix");
 
       assertThat(clerk.page().url()).isEqualTo(server.url("/admin#/event/show/orders"));
       clerk.page().reload();
-      clerk.awaitText("Chercher par nom, e-mail ou référence");
+      clerk.awaitText("Billets et prix");
       clerk.assertContent();
     }
   }

@@ -105,8 +105,7 @@ class BoxOfficeOrdersTest {
     server.post(show.path("/orders"), "{'holdToken':'" + token + "','reference':'cart #17 & <b>'}");
     clerk.logIn().go("find");
 
-    clerk.fill("#reference", "cart #17 & <b>");
-    clerk.click("#find");
+    clerk.search("cart #17 & <b>");
 
     assertThat(clerk.find("#shop-reference").textContent()).isEqualTo("cart #17 & <b>");
     clerk.assertContent();
@@ -205,8 +204,7 @@ class BoxOfficeOrdersTest {
     clerk.awaitText(kept);
 
     clerk.go("find");
-    clerk.fill("#reference", cancelled);
-    clerk.click("#find");
+    clerk.search(cancelled);
     clerk.click("#order-menu");
     clerk.click("#cancel");
     clerk.click("#cancel-refund");
@@ -222,8 +220,7 @@ class BoxOfficeOrdersTest {
     clerk.click("#cancel");
     clerk.click("#cancel-only");
     clerk.find("#order .pill").getByText("Refund due").waitFor();
-    clerk.click("header >> text=Finance");
-    clerk.click("text=Refunds due");
+    clerk.navigate("Refunds due");
     clerk.find("office-refunds").getByText(late).click();
     clerk.click("#refund");
     clerk.find("#order .pill").getByText("Refunded").waitFor();
@@ -244,7 +241,7 @@ class BoxOfficeOrdersTest {
     clerk.click("#delete");
     clerk.awaitText("It is on sale. Pause sales first.");
     clerk.click("dialog[open] >> text=Keep event");
-    clerk.click("#pause");
+    clerk.chooseAction("#pause");
     clerk.find("#resume").waitFor();
     clerk.click("#delete");
     clerk.awaitText("Buyers have paid €66.50.");

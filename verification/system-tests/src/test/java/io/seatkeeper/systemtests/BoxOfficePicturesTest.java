@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,8 +60,8 @@ class BoxOfficePicturesTest {
     server.put(EVENT + "/prices", prices());
     server.put(EVENT + "/show", "{'startsAt':'2099-03-06T19:00:00Z','timeZone':'Europe/Zurich'}");
     sell();
-    paid = buy("109-C-4", "109-C-5");
-    cancelled = buy("109-D-4", "109-D-5");
+    paid = buy("adult", List.of("109-C-4", "109-C-5"));
+    cancelled = buy("adult", List.of("109-D-4", "109-D-5"));
     server.post(EVENT + "/orders/" + cancelled + "/cancellation", "{}");
   }
 
@@ -86,25 +87,29 @@ class BoxOfficePicturesTest {
 
   private static void sell() {
     List<String> labels = new ArrayList<>();
-    for (int object = 0; object < arena.objectCount() && labels.size() < 3000; object++) {
+    for (int object = 0; object < arena.objectCount() && labels.size() < 1800; object++) {
       String label = arena.object(object).label();
       if (object % 5 < 3 && !label.startsWith("109-") && arena.areaOf(object) < 0) {
-        labels.add("'" + label + "'");
+        labels.add(label);
       }
     }
-    for (int from = 0; from < labels.size(); from += 100) {
-      List<String> some = labels.subList(from, Math.min(labels.size(), from + 100));
-      server.post(EVENT + "/bookings", "{'objects':[" + String.join(",", some) + "]}");
+    for (int from = 0; from < labels.size(); from += 6) {
+      buy(from % 30 == 0 ? "young" : "adult", labels.subList(from, from + 6));
     }
   }
 
-  private static String buy(String one, String other) {
-    String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
-    String named = "'holdToken':'" + token + "'";
-    server.post(EVENT + "/holds", "{%s,'objects':['%s','%s']}".formatted(named, one, other));
-    JsonObject order = new JsonObject(server.post(EVENT + "/orders", "{" + named + "}"));
+  private static String buy(String ticketType, List<String> labels) {
+    List<JsonObject> items =
+        labels.stream()
+            .map(label -> JsonObject.of("label", label, "ticketType", ticketType))
+            .toList();
+    JsonObject order =
+        new JsonObject(server.post(EVENT + "/purchases", "{'items':" + items + "}"))
+            .getJsonObject("order");
     String path = EVENT + "/orders/" + order.getString("order");
-    server.post(path + "/payment", "{'key':'" + order.getString("key") + "'," + CARD + "}");
+    server.post(
+        path + "/payment",
+        "{'buyer':{'name':'Ada Example','mail':'ada@example.org'}," + CARD + "}");
     Until.holds(
         "the order is paid",
         Duration.ofSeconds(20),
@@ -165,16 +170,19 @@ class BoxOfficePicturesTest {
       clerk.checkLayout("office-events");
 
       clerk.go("event/parade/live");
-      clerk.find("office-plot .uplot").first().waitFor();
+      clerk.find("#checklist").waitFor();
       clerk.checkLayout("office-live");
-      clerk.click("#pause");
+      clerk.navigate("On-sale monitor");
+      clerk.find("office-plot .uplot").first().waitFor();
+      clerk.checkLayout("office-monitor");
+      clerk.chooseAction("#pause");
       clerk.find("#resume").waitFor();
       clerk.checkLayout("office-paused");
       clerk.click("#close");
       clerk.checkLayout("office-closing");
       clerk.click("dialog[open] >> text=Go back");
       clerk.click("#resume");
-      clerk.find("#pause").waitFor();
+      clerk.awaitSaleState("On sale");
       clerk.go("event/parade/rules");
       clerk.find("#save").waitFor();
       clerk.checkLayout("office-limits");
@@ -215,8 +223,9 @@ class BoxOfficePicturesTest {
     try (BoxOfficeClerk clerk = clerk(Look.DARK)) {
       clerk.logIn().go("event/parade/orders/" + paid);
       clerk.find("#order").waitFor();
-      clerk.find("office-orders table .pill").getByText("Refund due").waitFor();
+      clerk.awaitText("Refund ticket…");
       clerk.checkLayout("office-order");
+      clerk.click("#order-menu");
       clerk.click("#cancel");
       clerk.checkLayout("office-cancelling");
       clerk.go("refunds");
@@ -251,13 +260,20 @@ class BoxOfficePicturesTest {
       String name = look.width() < 500 ? "office-phone" : "office-light";
       try (BoxOfficeClerk clerk = clerk(look)) {
         clerk.logIn();
-        clerk.find("office-events td").getByText("€243.00").waitFor();
+        long revenue =
+            new JsonObject(server.get(EVENT + "/figures"))
+                .getJsonObject("money")
+                .getLong("captured");
+        clerk
+            .find("office-events td")
+            .getByText(String.format(Locale.UK, "€%,.2f", revenue / 100.0))
+            .waitFor();
         clerk.checkLayout(name + "-events");
         clerk.go("keys");
         clerk.find("#key-secret").waitFor();
         clerk.checkLayout(name + "-keys");
         clerk.go("event/parade/live");
-        clerk.find("office-plot .uplot").first().waitFor();
+        clerk.find("#checklist").waitFor();
         clerk.checkLayout(name);
         clerk.go("event/parade/map").awaitMap();
         clerk.click("#tool-sell");
@@ -265,7 +281,7 @@ class BoxOfficePicturesTest {
         clerk.checkLayout(name + "-map");
         for (String place : List.of("orders/" + paid, "seat/109-C-4", "sale", "prices", "rules")) {
           clerk.go("event/parade/" + place);
-          clerk.find("office-event nav [aria-current=page]").waitFor();
+          clerk.find("office-event .head h1").waitFor();
           clerk.checkLayout(name + "-" + place.replaceAll("/.*", ""));
         }
         clerk.assertContent();

@@ -160,7 +160,7 @@ class BoxOfficeRoomTest {
       clerk.awaitText("At this rate, the last person in the queue will be called in about");
       clerk.find("#call-more").scrollIntoViewIfNeeded();
       clerk.checkLayout("office-room-hand");
-      clerk.click("#pause");
+      clerk.chooseAction("#pause");
 
       clerk
           .find(

@@ -32,7 +32,7 @@ class BoxOfficeSaleTest {
   void shouldStopEverybodyAndLetTheShopGoOnFirst() {
     clerk.logIn().go("event/" + show.key() + "/sale");
 
-    clerk.click("#pause");
+    clerk.chooseAction("#pause");
     clerk.click("#stop");
     clerk.awaitText("All sales are stopped");
     assertThat(sale().getBoolean("stopped")).isTrue();

@@ -42,7 +42,7 @@ class BoxOfficeStandstillTest {
     for (Map.Entry<String, Look> look : looks.entrySet()) {
       try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, look.getValue(), server)) {
         StandingSale sale = new StandingSale().in(clerk.page());
-        clerk.logIn().go("event/" + show.key());
+        clerk.logIn().go("event/" + show.key() + "/monitor");
         clerk.awaitText(SAID);
         clerk.find("office-plot .uplot").first().waitFor();
         clerk.checkLayout("office-standstill" + look.getKey());
@@ -62,7 +62,7 @@ class BoxOfficeStandstillTest {
       clerk.logIn().go("event/" + show.key() + "/orders");
       clerk.awaitText(SAID);
 
-      clerk.click("#pause");
+      clerk.chooseAction("#pause");
 
       awaitNothingSaid(clerk);
       clerk.click("#undo");
@@ -75,7 +75,7 @@ class BoxOfficeStandstillTest {
   void shouldAddUpTheLastMinute() {
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       new StandingSale().in(clerk.page());
-      clerk.logIn().go("event/" + show.key());
+      clerk.logIn().go("event/" + show.key() + "/monitor");
 
       Locator sums = clerk.find(".minute .tile b");
       sums.first().waitFor();

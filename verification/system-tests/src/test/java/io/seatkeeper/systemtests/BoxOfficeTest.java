@@ -54,6 +54,7 @@ class BoxOfficeTest {
     String order = show.buy("S-A-1");
     clerk.go("event/" + show.key() + "/live");
     clerk.awaitText("€66.50");
+    clerk.navigate("Reports");
     List<List<String>> orders = clerk.downloadSheet("#orders-sheet");
     List<List<String>> report = clerk.downloadSheet("#report-sheet");
 
@@ -195,12 +196,12 @@ class BoxOfficeTest {
     show.putOnSale();
     clerk.logIn().go("event/" + show.key());
 
-    clerk.click("#pause");
+    clerk.chooseAction("#pause");
     clerk.awaitText("Sales are paused.");
     assertThat(server.get(show.path("/sale"))).contains("\"state\":\"paused\"");
 
     clerk.click("#undo");
-    clerk.find("#pause").waitFor();
+    clerk.awaitSaleState("On sale");
     assertThat(server.get(show.path("/sale"))).contains("\"state\":\"on-sale\"");
     clerk.assertContent();
   }
@@ -231,7 +232,7 @@ class BoxOfficeTest {
     assertThat(sale.getJsonArray("presales").getJsonObject(0).getString("channel"))
         .isEqualTo("fanclub");
 
-    clerk.click("#pause");
+    clerk.chooseAction("#pause");
     clerk.click("#close");
     clerk.click("#close-now");
     clerk.awaitText("Sales have closed.");
@@ -364,7 +365,7 @@ class BoxOfficeTest {
     String paused = show.key();
     show = show.later();
     clerk.logIn().go("event/" + paused);
-    clerk.click("#pause");
+    clerk.chooseAction("#pause");
     clerk.awaitText("Sales are paused.");
 
     clerk.go("event/" + show.key());
@@ -372,7 +373,7 @@ class BoxOfficeTest {
     clerk.click("#undo");
     clerk.find("#undo").waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.HIDDEN));
     clerk.go("event/" + paused);
-    clerk.find("#pause").waitFor();
+    clerk.awaitSaleState("On sale");
 
     assertThat(server.get(show.path("/sale"))).contains("\"state\":\"draft\"");
     clerk.assertContent();

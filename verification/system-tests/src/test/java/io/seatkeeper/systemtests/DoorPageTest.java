@@ -353,6 +353,7 @@ class DoorPageTest {
       phone.network(false);
       phone.photograph(code, DoorPhone.CHECKED_IN);
       Page page = clerk.logIn().go("event/ended/door").page();
+      page.locator("#scanner-actions").click();
       page.locator("#end-doors").click();
       page.locator("#end-doors-now").click();
       page.getByText("All scanner codes have been revoked").waitFor();

@@ -135,7 +135,8 @@ class FirstRealSaleTest {
     buyer.locator("a.order").waitFor();
     buyer.close();
 
-    follow(page, "Counter");
+    follow(page, "Door and counter");
+    click(page, "nav a:text-is('Counter')");
     click(page, "#open-till");
     click(page, "#best");
     click(page, "#to-pay");

@@ -129,7 +129,8 @@ class LateMoneyTest {
     String order = paid(FakeStripeCard.DISPUTED);
 
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, server).logIn()) {
-      clerk.go("refunds");
+      clerk.go(EVENT.replace("/v1/events", "event"));
+      clerk.click("#attention >> text=1 disputed payment needs your response");
       clerk.find("#disputes").waitFor();
       clerk.awaitText("reported as fraud");
       picture(clerk.page(), "dispute");

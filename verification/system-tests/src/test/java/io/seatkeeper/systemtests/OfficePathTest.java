@@ -72,11 +72,11 @@ class OfficePathTest {
   void shouldAskBeforeUnsavedWorkGoes() {
     try (BoxOfficeClerk clerk = enter(Look.DARK).go("event/tempest/show")) {
       clerk.fill("#subtitle", "A romance");
-      clerk.click(".tabs a:text-is('Orders')");
+      clerk.navigate("Orders");
       clerk.click("#stay");
       assertThat(clerk.find("#subtitle").inputValue()).isEqualTo("A romance");
 
-      clerk.click(".tabs a:text-is('Orders')");
+      clerk.navigate("Orders");
       clerk.click("#leave-unsaved");
       clerk.awaitText("Eva Müller");
     }
@@ -93,7 +93,7 @@ class OfficePathTest {
 
       assertThat(clerk.find("#real-key").inputValue()).startsWith("sk_live_");
       clerk.click("#kept");
-      clerk.click("text=Venue and seller");
+      clerk.navigate("Venue and seller");
       assertThat(clerk.find("#house-name").inputValue()).isEqualTo("Harbour Theatre");
       assertThat(clerk.find(".mode").count()).as("signs of a trial").isZero();
     }
@@ -111,7 +111,7 @@ class OfficePathTest {
 
   /** The addresses are those of the release before, and the new ones. */
   @ParameterizedTest
-  @CsvSource({"1440, 900, LIGHT", "1440, 900, DARK", "390, 844, LIGHT", "390, 844, DARK"})
+  @CsvSource({"1366, 800, LIGHT", "1366, 800, DARK", "390, 844, LIGHT", "390, 844, DARK"})
   @Timeout(300)
   void shouldShowEveryPageWhole(int width, int height, ColorScheme scheme) {
     List<String> pages =
@@ -128,7 +128,14 @@ class OfficePathTest {
             "texts=Search wording",
             "webhooks=New webhook",
             "real=End test mode",
-            "event/tempest/live=Sold twice",
+            "appearance=Header image",
+            "staff=Invite",
+            "event/tempest/live=Get ready to sell",
+            "event/tempest/monitor=Sold twice",
+            "event/tempest/reports=Sales by day",
+            "event/tempest/checkout=Terms",
+            "event/tempest/resale=transfer",
+            "event/tempest/audience=Subject",
             "event/tempest/orders=Eva Müller",
             "event/tempest/orders/" + season.muellers() + "=Print tickets",
             "event/tempest/till=Open a till",
@@ -147,7 +154,12 @@ class OfficePathTest {
     try (BoxOfficeClerk clerk = enter(new Look(width, height, 1, scheme, ReducedMotion.REDUCE))) {
       for (String page : pages) {
         String place = page.substring(0, page.indexOf('='));
-        clerk.go(place).awaitText(page.substring(place.length() + 1));
+        clerk
+            .go(place)
+            .find("main")
+            .getByText(page.substring(place.length() + 1))
+            .first()
+            .waitFor();
 
         for (String jargon : List.of("S-A-", season.saturday().key())) {
           assertThat(clerk.page().getByText(jargon).allTextContents()).as(place).isEmpty();

@@ -183,7 +183,7 @@ final class PageVisitor implements AutoCloseable {
 
   /** Waits until a text is on the page. */
   void awaitText(String text) {
-    page.getByText(text).first().waitFor();
+    page.getByText(text).filter(new Locator.FilterOptions().setVisible(true)).first().waitFor();
   }
 
   /** Presses keys one after the other, wherever the focus is. */

@@ -118,7 +118,7 @@ class ReceiptPageTest {
       clerk.logIn().go("event/" + show.key() + "/orders/" + order);
 
       assertThat(clerk.find("#receipt").getAttribute("href")).contains(order + "/receipt?key=");
-      clerk.go("event/" + show.key() + "/figures");
+      clerk.go("event/" + show.key() + "/reports");
       assertThat(clerk.downloadSheet("#receipts-sheet")).hasSize(2);
       clerk.go("books");
       clerk.find("#month").selectOption(new SelectOption().setIndex(2));

@@ -176,7 +176,7 @@ class ShopRulesPageTest {
   void shouldShowSalesByDay() {
     reserve(TestShop.open(server, "daily"));
 
-    try (BoxOfficeClerk clerk = clerk("event/daily/live")) {
+    try (BoxOfficeClerk clerk = clerk("event/daily/reports")) {
       assertThat(clerk.find("#days tbody").innerText()).contains("€66.50");
     }
   }
