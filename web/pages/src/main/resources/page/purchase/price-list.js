@@ -11,7 +11,7 @@ const text = textsOf('map');
  * @typedef {{category: string, ticketType: string, amount: number}} Price
  * @typedef {{currency: string, currencyDigits: number, feePerTicket: number, feePerOrder: number, ticketTypes: TicketType[], prices: Price[],
  *   fullPrices?: Price[] | null, availability?: Availability[], tiersChangeInMillis?: number}} PriceDocument
- * @typedef {{tickets: number, fees: number, total: number, saved: number}} Sum
+ * @typedef {{tickets: number, fees: number, total: number, saved: number, displayed: number}} Sum `displayed` adds up the displayed prices
  */
 
 /** What an event's tickets cost: the answer of GET /v1/events/{event}/prices, made easy to ask. */
@@ -93,7 +93,7 @@ export class PriceList {
    */
   withFees(category, ticketType) {
     const amount = this.amount(category, ticketType);
-    return amount && amount + this.feePerTicket + this.feePerOrder;
+    return amount && displayedPrice(amount, this.feePerTicket, this.feePerOrder);
   }
 
   get hasFees() {
@@ -160,7 +160,8 @@ export class PriceList {
     const fees = priced.reduce((sum, { quantity }) => sum + quantity * this.feePerTicket, 0)
       + (priced.length > 0 ? this.feePerOrder : 0);
     const total = prices + fees;
-    return { tickets: prices, fees, total, saved: this.full ? this.full.sum(tickets).total - total : 0 };
+    const displayed = priced.reduce((sum, { quantity, price }) => sum + quantity * displayedPrice(price, this.feePerTicket, this.feePerOrder), 0);
+    return { tickets: prices, fees, total, displayed, saved: this.full ? this.full.sum(tickets).total - total : 0 };
   }
 
   /**
@@ -178,6 +179,16 @@ export class PriceList {
   short(amount) {
     return amount % 10 ** this.digits === 0 ? amountOf(amount, this.currency, this.digits, 0) : this.money(amount);
   }
+}
+
+/**
+ * The price that buyers see for a ticket, from the map to the order's page: what an order of that ticket alone costs.
+ * @param {number} price with tax, after any promo code
+ * @param {number} ticketFee
+ * @param {number} orderFee
+ */
+export function displayedPrice(price, ticketFee, orderFee) {
+  return price + ticketFee + (price > 0 ? orderFee : 0);
 }
 
 /**

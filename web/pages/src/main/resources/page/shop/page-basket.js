@@ -5,7 +5,7 @@ import { AREA } from './map-chart.js';
 import { namesOf, sortOf } from './map-words.js';
 import { renderClock } from './page-clock.js';
 import { renderCodeBox } from './page-code.js';
-import { renderDeclined, renderRepriced, renderSaved, renderUnkept } from './page-notes.js';
+import { renderDeclined, renderFeeOnce, renderRepriced, renderSaved, renderUnkept } from './page-notes.js';
 import { renderStepper } from './page-stepper.js';
 import { textsOf } from './texts.js';
 
@@ -16,7 +16,6 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
 const mapText = textsOf('map');
-const orderText = textsOf('order');
 
 /** So many are soon taken away one by one. */
 const FEW = 3;
@@ -50,7 +49,7 @@ export function renderHeld(page) {
   return html`${renderClock(shop, mapText('heldForYou'), text('heldForYouLate'))} ${renderMoreTime(shop)}
     ${shop.declined ? renderDeclined() : nothing} ${renderRepriced(shop)}
     <ul class="mine">${[...held.keys()].map((object) => renderHeldItem(page, object))}</ul>
-    ${prices && sum ? renderFees(prices, sum) : nothing}
+    ${renderFeeOnce(prices, sum)}
     ${prices && sum ? renderSaved({ saved: sum.saved, code: shop.code.taken?.code }, (amount) => prices.money(amount)) : nothing}
     ${renderCodeBox(page)}
     ${orderFirst ? html`<p class="hint">${orderFirst}</p>` : nothing}
@@ -85,7 +84,7 @@ function renderHeldItem(page, object) {
     <span class="ear">${types.length > 1 ? text('typeOfTicket', { place: name, ticket: at + 1 }) : text('typeOf', { place: name })}</span>
     <select ?disabled=${shop.till.ordering} @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => shop.setType(object, at, target.value)}>
       ${offered.map(({ key, name: typeName }) => html`<option value=${key} ?selected=${key === type}>
-        ${typeName} ${prices.short(prices.amount(category.key, key) ?? 0)}</option>`)}</select></label>`;
+        ${typeName} ${prices.short(prices.withFees(category.key, key) ?? 0)}</option>`)}</select></label>`;
   const price = offered.length > 1 ? html`<div class="types">${types.map(select)}</div>`
     : html`<em>${offered.length === 1 ? amount(prices, category.key, types) : text('notSoldHere')}</em>`;
   return renderItem(page, object, html`${price} ${drop}`);
@@ -93,14 +92,8 @@ function renderHeldItem(page, object) {
 
 /** @param {PriceList} prices @param {string} category @param {string[]} types */
 function amount(prices, category, types) {
-  const each = prices.money(prices.amount(category, types[0]) ?? 0);
+  const each = prices.money(prices.withFees(category, types[0]) ?? 0);
   return types.length > 1 ? `${types.length} × ${each}` : each;
-}
-
-/** @param {PriceList} prices @param {{tickets: number, fees: number}} sum */
-function renderFees(prices, { tickets, fees }) {
-  return fees > 0
-    ? html`<dl class="sum"><dt>${text('tickets')}</dt><dd>${prices.money(tickets)}</dd><dt>${orderText('bookingFee')}</dt><dd>${prices.money(fees)}</dd></dl>` : nothing;
 }
 
 /** @param {Page} page @param {number} object @param {unknown} acts */

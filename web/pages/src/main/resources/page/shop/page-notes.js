@@ -18,6 +18,16 @@ export function renderFeesIncluded(prices) {
     ? text('feesIncludedOnce', { fee: prices.short(prices.feePerOrder) }) : text('feesIncluded')}</p>` : nothing;
 }
 
+/**
+ * Each displayed price includes the order fee, so several tickets cost less than their sum.
+ * @param {import('./price-list.js').PriceList | null} prices
+ * @param {import('./price-list.js').Sum | null} sum
+ */
+export function renderFeeOnce(prices, sum) {
+  return prices && sum && sum.total < sum.displayed
+    ? html`<dl class="sum"><dt>${orderText('feeOnce')}</dt><dd>${prices.money(sum.total - sum.displayed)}</dd></dl>` : nothing;
+}
+
 /** The basket's total has changed without the buyer's doing. @param {import('./shop.js').Shop} shop */
 export function renderRepriced({ priceWatch: { notice } }) {
   return notice ? html`<p class="declined" id="repriced">${notice}</p>` : nothing;

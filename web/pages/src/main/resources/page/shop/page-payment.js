@@ -11,10 +11,11 @@ import { renderQuestions } from './page-questions.js';
 import { renderSeller } from './page-seller.js';
 import { kindOf } from './page-ticket.js';
 import { renderWays } from './page-ways.js';
-import { money } from './price-list.js';
+import { displayedPrice, money } from './price-list.js';
 import { textsOf } from './texts.js';
 
 /**
+ * @typedef {import('./order-document.js').Line} Line
  * @typedef {import('./order-document.js').Order} Order
  * @typedef {import('./shop.js').Shop} Shop
  */
@@ -86,17 +87,23 @@ function renderState({ state, declined, till: { paying, endsSoon } }) {
 /** What an order is of, and what it costs. @param {Order} order */
 export function renderLines(order) {
   const say = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
-  const priceOf = (/** @type {Order['lines'][0]} */ { price, quantity }) => price * quantity;
-  const fees = order.lines.reduce((sum, { fee, quantity }) => sum + fee * quantity, order.orderFee);
-  const changed = order.lines.reduce((rest, line) => rest - priceOf(line), order.total - fees);
+  const priceOf = (/** @type {Line} */ { price, fee }) => displayedPrice(price, fee, order.orderFee);
+  const sumOf = (/** @type {(line: Line) => number} */ each) => order.lines.reduce((sum, line) => sum + each(line) * line.quantity, 0);
+  const fees = sumOf(({ fee }) => fee) + order.orderFee;
+  const charged = sumOf(({ price }) => price) + fees;
+  // Positive if an order has kept its fee, but none of its paid tickets.
+  const feeDifference = charged - sumOf(priceOf);
+  const changed = order.total - charged;
+  const row = (/** @type {string} */ name, /** @type {number} */ amount) => (amount === 0 ? nothing : html`<dt>${name}</dt><dd>${say(amount)}</dd>`);
   return html`<ul class="lines">${order.lines.map((line) => html`<li>
-      <span><b>${placeName(lineParts(line))}</b>${line.quantity > 1 ? ` × ${line.quantity}` : ''}
-        <small>${kindOf(line)}</small></span>
-      <em>${order.currency ? say(priceOf(line)) : ''}</em></li>`)}</ul>
+      <span><b>${placeName(lineParts(line))}</b>${line.quantity > 1 && !order.currency ? ` × ${line.quantity}` : ''}
+        <small>${[kindOf(line), line.quantity > 1 && order.currency && `${line.quantity} × ${say(priceOf(line))}`].filter(Boolean).join(' · ')}</small></span>
+      <em>${order.currency ? say(priceOf(line) * line.quantity) : ''}</em></li>`)}</ul>
     ${order.currency ? html`<dl class="sum">
-      ${fees > 0 ? html`<dt>${orderText('bookingFee')}</dt><dd>${say(fees)}</dd>` : nothing}
-      ${changed === 0 ? nothing : html`<dt>${orderText(changed > 0 ? 'keptFee' : 'allowance')}</dt><dd>${say(changed)}</dd>`}
-      <dt><b>${orderText('total')}</b></dt><dd><b>${say(order.total)}</b></dd></dl>
+      ${row(orderText(feeDifference > 0 ? 'bookingFee' : 'feeOnce'), feeDifference)}
+      ${row(orderText(changed > 0 ? 'keptFee' : 'allowance'), changed)}
+      <dt><b>${orderText('total')}</b></dt><dd><b>${say(order.total)}</b></dd>
+      ${feeDifference > 0 ? nothing : row(orderText('included', { name: orderText('bookingFee') }), fees)}</dl>
       <order-taxes .order=${order}></order-taxes>` : nothing}
     ${renderSaved(order, say)}`;
 }

@@ -170,7 +170,7 @@ class BasketMoneyTest {
         objects(order.getJsonArray("lines"))
             .flatMap(
                 line ->
-                    Collections.nCopies(line.getInteger("quantity"), line.getLong("price"))
+                    Collections.nCopies(line.getInteger("quantity"), displayedPrice(line, order))
                         .stream())
             .toList();
     long total = order.getLong("total");
@@ -181,10 +181,16 @@ class BasketMoneyTest {
         .containsExactlyInAnyOrderElementsOf(tickets);
     assertThat(amounts(shown, "sums", digits))
         .as("fees in %s of %s", shown, order)
-        .isEqualTo(total == sum ? List.of() : List.of(sum, total - sum));
+        .isEqualTo(total == sum ? List.of() : List.of(total - sum));
     assertThat(amounts(shown, "totals", digits))
         .as("totals in %s of %s", shown, order)
         .containsExactly(total, total);
+  }
+
+  /** What an order of one such ticket would cost. */
+  private static long displayedPrice(JsonObject line, JsonObject order) {
+    long price = line.getLong("price");
+    return price == 0 ? 0 : price + line.getLong("fee") + order.getLong("orderFee");
   }
 
   /** Amounts that the page shows, in minor units; "3 × €5" are three. */
@@ -193,7 +199,8 @@ class BasketMoneyTest {
     for (Object text : shown.getJsonArray(name)) {
       Matcher matcher = AMOUNT.matcher(String.valueOf(text));
       assertThat(matcher.find()).as("an amount in %s", text).isTrue();
-      BigDecimal amount = new BigDecimal(matcher.group(2).replace(",", ""));
+      String sign = String.valueOf(text).startsWith("-") ? "-" : "";
+      BigDecimal amount = new BigDecimal(sign + matcher.group(2).replace(",", ""));
       int times = matcher.group(1) == null ? 1 : Integer.parseInt(matcher.group(1));
       amounts.addAll(Collections.nCopies(times, amount.movePointRight(digits).longValueExact()));
     }

@@ -78,8 +78,8 @@ class PurchaseTest {
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.orderUrl("{'label':'Floor','quantity':4}"));
 
-      assertThat(buyer.find(".lines em").innerText()).isEqualTo("€120.00");
-      assertThat(buyer.find("dl.sum dd").allInnerTexts()).containsExactly("€6.00", "€126.00");
+      assertThat(buyer.find(".lines em").innerText()).isEqualTo("€126.00");
+      assertThat(buyer.find("dl.sum dd").allInnerTexts()).containsExactly("€126.00", "€6.00");
     }
   }
 
