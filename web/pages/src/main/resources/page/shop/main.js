@@ -1,3 +1,3 @@
 // @ts-check
-import './seatkeeper-map.js';
+import './map-element.js';
 import './seat-page.js';

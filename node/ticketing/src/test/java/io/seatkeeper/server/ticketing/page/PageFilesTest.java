@@ -135,9 +135,9 @@ class PageFilesTest {
 
   @Test
   void shouldCompressForThoseWhoTakeIt() throws Exception {
-    HttpResponse<byte[]> plain = PAGE.get("/page/seatkeeper-map.js");
+    HttpResponse<byte[]> plain = PAGE.get("/page/seatkeeper-list.js");
     HttpResponse<byte[]> compressed =
-        PAGE.send(PAGE.request("/page/seatkeeper-map.js").header("accept-encoding", "br, gzip"));
+        PAGE.send(PAGE.request("/page/seatkeeper-list.js").header("accept-encoding", "br, gzip"));
 
     assertThat(header(compressed, "content-encoding")).isEqualTo("gzip");
     assertThat(compressed.body().length).isLessThan(plain.body().length / 2);
