@@ -8,6 +8,7 @@ import { KeptPlace } from './kept-place.js';
 import { language } from './language.js';
 import { request } from './single-request.js';
 import { texts, textsOf } from './texts.js';
+import { renderHeaderImage, renderVenue, venueStyle } from './venue-look.js';
 import { waitingListStyle } from './waiting-list-style.js';
 
 /**
@@ -42,7 +43,7 @@ const ENDINGS = { purchased: () => text('purchased'), expired: () => text('expir
 export class WaitingListPage extends LitElement {
   static properties = { event: {}, list: { state: true }, entry: { state: true }, sentTo: { state: true }, failure: { state: true }, busy: { state: true } };
 
-  static styles = waitingListStyle;
+  static styles = [venueStyle, waitingListStyle];
 
   constructor() {
     super();
@@ -136,7 +137,7 @@ export class WaitingListPage extends LitElement {
 
   render() {
     const { list, entry, failure } = this;
-    return html`<main><p class="quiet">${text('title')}</p>${list ? html`<h1>${list.eventName}</h1>` : nothing}
+    return html`<main>${renderHeaderImage()}${renderVenue()}<p class="quiet">${text('title')}</p>${list ? html`<h1>${list.eventName}</h1>` : nothing}
       <div aria-live="polite">${list && entry ? this.renderEntry(list, entry) : nothing}</div>
       ${list && (!entry || (entry.status in ENDINGS && entry.status !== 'purchased')) ? this.renderJoin(list) : nothing}
       ${failure ? html`<p role="alert">${FAILURES[failure]?.() ?? text('failed')}</p>` : nothing}

@@ -1,15 +1,17 @@
 // @ts-check
 import { css } from 'lit';
 import { placesStyle } from './places-style.js';
+import { venueStyle } from './venue-look.js';
 
 /** The style of an order's page; colours are the document's. */
-export const style = [placesStyle, css`
+export const style = [placesStyle, venueStyle, css`
   :host { display: grid; min-height: 100dvh; place-items: start center; padding: clamp(16px, 8vh, 88px) 16px; }
   * { box-sizing: border-box; }
   main { width: min(520px, 100%); padding: 30px 34px; border-radius: 18px; background: var(--panel);
     box-shadow: var(--shadow), 0 0 0 1px var(--line); }
   p { margin: 0; }
   h1 { margin: 2px 0 18px; font-size: 27px; line-height: 1.2; letter-spacing: -.02em; font-weight: 680; }
+  .header-image, .venue { margin-bottom: 14px; }
   .places { margin: 0 0 22px; }
   .event, .when { color: var(--muted); font-size: 14px; }
   .state { margin-bottom: 20px; padding: 14px 18px; border-radius: 12px; background: var(--raised); }
@@ -20,6 +22,7 @@ export const style = [placesStyle, css`
   .state.warn b { color: var(--warn); }
   /* On a phone, the first ticket's code fits above the fold. */
   @media screen and (max-width: 480px) { .state.paid { margin-bottom: 10px; padding: 6px 14px; } .state.paid p { display: none; } h1:has(+ .paid) { margin-bottom: 8px; font-size: 20px; } }
+  @media screen and (max-width: 480px) { main:has(.paid) .venue { display: none; } main:has(.paid) .header-image { height: 44px; margin: -8px 0 8px; } }
   #when { margin: -10px 0 16px; }
   .called-off { margin: 0 0 16px; overflow-wrap: anywhere; white-space: pre-line; }
   .state p { margin-top: 3px; font-size: 14px; color: var(--muted); }

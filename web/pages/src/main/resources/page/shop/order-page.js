@@ -18,9 +18,11 @@ import { fetchForOffline } from './ticket-keeper.js';
 import './ticket-list.js';
 import { summaryOf } from './show-summary.js';
 import { texts, textsOf } from './texts.js';
+import { renderHeaderImage, renderVenue } from './venue-look.js';
 
 const text = textsOf('order');
 const commonText = textsOf('common');
+const ticketText = textsOf('ticket');
 
 /** What stands below the tickets waits for them so long: they would push it away under a finger. */
 const TICKETS_MILLIS = 2000;
@@ -139,10 +141,10 @@ export class OrderPage extends LitElement {
     const { known, failure } = this;
     if (!known && this.bare) {
       const { tickets } = this;
-      return html`<main>${tickets ? html`<h1>${tickets.eventName}</h1>` : html`<p role="status">${tickets === null ? failure : text('looking')}</p>`}
+      return html`<main>${renderHeaderImage()}${renderVenue()}${tickets ? html`<h1>${tickets.eventName}</h1>` : html`<p role="status">${tickets === null ? failure : text('looking')}</p>`}
         ${tickets === null ? this.renderFind() : nothing}${this.renderTickets('')}<language-choice></language-choice></main>`;
     }
-    return html`<main>${known ? this.renderOrder(known) : html`<p role="status">${failure || text('looking')}</p>${this.renderFind()}`}</main>`;
+    return html`<main>${renderHeaderImage()}${renderVenue()}${known ? this.renderOrder(known) : html`<p role="status">${failure || text('looking')}</p>${this.renderFind()}`}</main>`;
   }
 
   /** For whoever has lost the link, or a part of it. */
@@ -151,7 +153,7 @@ export class OrderPage extends LitElement {
   }
 
   renderTickets(state) {
-    return html`<ticket-list .event=${this.event} .order=${this.order} .about=${state}
+    return html`<ticket-list .event=${this.event} .order=${this.order} .about=${state} .corrections=${this.known?.corrected?.times ?? 0}
       @tickets=${({ detail }) => { this.tickets = detail; }}></ticket-list>`;
   }
 
@@ -169,7 +171,7 @@ export class OrderPage extends LitElement {
       ${this.about && !this.tickets?.tickets.length && known.lines.every(({ event }) => event === this.event) ? html`<p class="event" id="when">${summaryOf(this.about.show)}</p>` : nothing}
       <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${title}</b>
         ${passedOn ? nothing : html`<p>${means}</p>`}${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
-      ${this.calledOff.render()}
+      ${this.calledOff.render()} ${this.renderResold(known)}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
       ${GOOD.has(known.state) && !coming && !passedOn && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
       ${known.awaited ? html`<pay-instructions .event=${this.event} .order=${this.order}></pay-instructions>
@@ -178,9 +180,18 @@ export class OrderPage extends LitElement {
       ${coming ? nothing : this.renderMoney(known)}`;
   }
 
+  /** The amounts are the whole order's, which may have had other refunds. */
+  renderResold({ refunded, refundDue, currency, currencyDigits }) {
+    const count = this.tickets?.resold;
+    const price = (amount) => ({ price: money(amount, currency, currencyDigits) });
+    const refunds = [refunded > 0 && ticketText('refundedSoFar', price(refunded)), refundDue > 0 && text('willReturn', price(refundDue))];
+    return count ? html`<div class="state good" id="resold" role="status"><b>${ticketText('hasSold', { count })}</b>
+      <p>${refunds.filter(Boolean).join(' ') || ticketText('resoldCount', { count })}</p></div>` : nothing;
+  }
+
   renderMoney(known) {
     return html`
-      ${known.refundDue > 0 && known.state !== 'refund-due' ? html`<p id="second">
+      ${known.refundDue > 0 && known.state !== 'refund-due' && !this.tickets?.resold ? html`<p id="second">
         ${text(known.corrected ? 'willReturn' : 'paidTwice', { price: money(known.refundDue, known.currency, known.currencyDigits) })}</p>` : nothing}
       ${known.corrected?.owed > 0 ? this.renderOwed(known) : nothing}
       ${renderLines(known)}
@@ -200,4 +211,4 @@ export class OrderPage extends LitElement {
   }
 }
 
-Promise.all(['common', 'map', 'order', 'shop'].map(texts)).then(() => customElements.define('order-page', OrderPage));
+Promise.all(['common', 'map', 'order', 'shop', 'ticket'].map(texts)).then(() => customElements.define('order-page', OrderPage));

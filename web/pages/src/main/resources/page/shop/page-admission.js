@@ -39,6 +39,8 @@ export const admissionStyle = css`
   :host([admission]) .banner p, :host([admission]) .doors { width: 100%; max-width: none; margin-top: 14px; box-shadow: 0 0 0 1px var(--line); }
   :host([admission]) .house .told { position: fixed; z-index: 3; inset: 12px 12px auto; margin: 0 auto; transform: none; }
   :host([admission]) aside { position: sticky; inset: 24px auto auto; grid-area: 1 / 2 / 3; align-self: start; height: auto; min-height: 0; max-height: calc(100dvh - 48px); border-radius: 16px; box-shadow: 0 0 0 1px var(--line); }
+  :host([admission]) .note.test { border-radius: 16px 16px 0 0; }
+  .house .header-image { margin-bottom: 14px; }
   .poster { display: block; max-width: 100%; max-height: 62dvh; margin-top: 18px; border-radius: 14px; }
   .description { margin-top: 20px; padding: 0; font-size: 16px; line-height: 1.55; overflow-wrap: anywhere; }
   .description p { margin: 0 0 12px; white-space: pre-line; }
@@ -64,8 +66,9 @@ export const admissionStyle = css`
     :host([admission]) .onward { position: fixed; z-index: 2; inset: auto 0 0; background: var(--panel); }
     :host([admission]) .sheet { overflow: visible; }
     :host([admission]) [data-state='choosing'] h2 { display: block; }
-    :host([admission]) .house:not([data-shows~='prices']) .poster, aside:not([data-shows~='prices']) + .description { display: none; }
+    :host([admission]) .house:not([data-shows~='prices']) :is(.poster, .header-image), aside:not([data-shows~='prices']) + .description { display: none; }
     .poster { max-height: 34dvh; margin: 12px auto 0; }
+    .header-image ~ .poster { max-height: 24dvh; }
   }
 `;
 

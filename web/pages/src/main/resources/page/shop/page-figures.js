@@ -14,11 +14,11 @@ export const figuresStyle = css`
   .pulse b { color: var(--text); font-weight: 600; }
   .pulse i { width: 8px; height: 8px; border-radius: 50%; background: var(--good); box-shadow: 0 0 10px var(--good); }
   .pulse.lost i { background: var(--warn); box-shadow: none; border-radius: 2px; }
-  #proof { position: absolute; left: 84px; bottom: 24px; padding: 9px 16px; font-size: 12.5px; border-radius: 99px; color: var(--muted);
+  #proof { position: absolute; left: 84px; bottom: 56px; padding: 9px 16px; font-size: 12.5px; border-radius: 99px; color: var(--muted);
     background: color-mix(in srgb, var(--panel) 96%, transparent); box-shadow: 0 0 0 1px var(--line); }
   #proof b { margin-left: 6px; color: var(--text); font-variant-numeric: tabular-nums; }
   #proof.broken { color: var(--warn); box-shadow: 0 0 0 2px var(--warn); }
-  @media (max-width: 1300px) { #proof { bottom: 96px; } }
+  @media (max-width: 1300px) { #proof { bottom: 128px; } }
   .left { display: flex; align-items: baseline; gap: 9px; }
   .left b { font-size: 44px; line-height: 1; font-weight: 700; letter-spacing: -.035em; font-variant-numeric: tabular-nums; }
   .left span { color: var(--muted); }

@@ -1,7 +1,7 @@
 // @ts-check
 
 /** Where a purchase goes on, what comes first first. */
-const NEXT = ['#pay', '#checkout', '#book', '#again', '#get-tickets', '.onward a.order', '#best'];
+const NEXT = ['#pay', '#checkout', '#book', '#again', '#get-tickets', '.onward a.order', '#best', '#join-waiting-list'];
 
 /** @typedef {{element: HTMLElement | null, visible: boolean}} Pressed */
 

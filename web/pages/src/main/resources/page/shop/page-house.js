@@ -2,8 +2,9 @@ import { html, nothing, svg } from 'lit';
 import './show-about.js';
 import { namesOf } from './map-words.js';
 import { renderDoors } from './page-doors.js';
-import { takeAgain } from './shop-offer.js';
+import { rest } from './page-parts.js';
 import { textsOf } from './texts.js';
+import { renderHeaderImage, renderVenue } from './venue-look.js';
 
 const text = textsOf('shop');
 const mapText = textsOf('map');
@@ -12,8 +13,10 @@ const mapText = textsOf('map');
 export function renderHouse(page) {
   return html`
     ${page.known ? nothing : renderWaiting(page)}
+    ${page.admission ? renderHeaderImage() : nothing}
     <header>
-      <div><h1>${page.title}</h1><show-about .event=${page.event} .house=${page.admission ? '' : page.chart?.name ?? ''} ?brief=${page.admission} @about=${({ detail }) => page.takeAbout(detail)}
+      ${page.about?.show.picture && !page.admission ? html`<div class="thumbnail">${rest.parts?.renderThumbnail(page)}</div>` : nothing}
+      <div>${renderVenue(hasListing(page) ? html`<a id="all-events" href="/">${text('allEvents')}</a>` : '')}<h1>${page.title}</h1><show-about .event=${page.event} .house=${page.admission ? '' : page.chart?.name ?? ''} ?brief=${page.admission} @about=${({ detail }) => page.takeAbout(detail)}
         .later=${page.rest} .closed=${page.known && page.shop.sale.state === 'closed'} @called-off=${() => (page.calledOff = true)}></show-about></div>
       ${page.rivals > 0 ? page.needRest()?.renderPulse(page) : nothing}
     </header>
@@ -22,6 +25,11 @@ export function renderHouse(page) {
     ${page.known ? html`${renderDoors(page)} ${page.rivals > 0 ? page.needRest()?.renderProof(page) : nothing}` : nothing}
     ${page.admission ? page.needRest()?.renderPoster(page) : nothing}
     ${renderTold(page)}`;
+}
+
+/** Whether the public list has any event. An empty one leads to the box office's login. */
+function hasListing({ about, shop }) {
+  return about?.otherDates || (about?.show.listed && shop.sale.state !== 'draft' && !(Date.parse(about.show.startsAt) < Date.now()));
 }
 
 function renderWaiting({ failure, wait, offline }) {
@@ -45,7 +53,7 @@ function secondsOf({ millis }) {
 }
 
 /** The one thing that everybody on the page should know now. */
-function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff, about, event }) {
+function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff, about }) {
   if (fenced) {
     return html`<p class="warn"><b>${text('salesStopped')}</b> ${text('mayNotChange')}</p>`;
   }
@@ -70,9 +78,8 @@ function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop
   if (shop.closed) {
     return html`<p id="booking-closed"><b>${mapText('bookingClosed')}</b> ${about?.seller?.contact}</p>`;
   }
-  if (soldOut && about?.waitingList) {
-    return shop.held.size > 0 || shop.till.ordering || shop.till.paid.length > 0 ? nothing : html`<p><b>${text('soldOut')}</b>
-      <a id="join-waiting-list" href="/e/${encodeURIComponent(event)}/waiting-list">${text('joinWaitingList')}</a></p>`;
+  if (soldOut && about?.waitingList && !shop.sale.early) {
+    return shop.state === 'looking' ? html`<p><b>${text('soldOut')}</b></p>` : nothing;
   }
   if (soldOut && shop.till.paid.length === 0) {
     const held = counts.reduce((sum, count) => sum + count.held, 0);
@@ -122,21 +129,10 @@ function renderTold(page) {
   if (page.shop?.offer && page.chart) {
     return renderOffer(page);
   }
-  if (page.shop?.lapsed && page.chart) {
-    return renderLapsed(page);
+  if (page.shop?.lapsed && page.chart && rest.parts) {
+    return rest.parts.renderLapsed(page);
   }
   return said ? html`<div class="told ${said.tone}">${said.text}</div>` : nothing;
-}
-
-function renderLapsed(page) {
-  const { shop } = page;
-  const places = [...shop.lapsed.places.keys()];
-  return html`<div class="told warn offer" id="lapsed" role="group" aria-label=${text('takeAgain')}>
-    <p>${mapText('timeOver')} ${text('theyWere', { places: namesOf(page.chart, places) })}</p>
-    <div class="acts">
-      ${shop.shut ? nothing : html`<button class="go" id="take-again" @click=${() => takeAgain(shop)}>${text('takeAgain')}</button>`}
-      <button class="other" id="leave-lapsed" @click=${() => page.refuseOffer()}>${text('noThanks')}</button>
-    </div></div>`;
 }
 
 function renderOffer(page) {

@@ -3,39 +3,42 @@ import { html, nothing } from 'lit';
 import { countOf } from './basket.js';
 import { namesOf } from './map-words.js';
 import { renderStepper } from './page-stepper.js';
-import { money } from './price-list.js';
 import { textsOf } from './texts.js';
 
 /** @typedef {import('./seat-page.js').SeatPage} Page */
 
 const text = textsOf('shop');
 const mapText = textsOf('map');
-const orderText = textsOf('order');
 
 const MOST_SEATS = 10;
 
-/** @type {Record<import('./purchase-states.js').State, (page: Page) => unknown>} */
-const NEXT_STEPS = {
-  looking: renderBest,
-  choosing: renderHold,
-  holding: renderCheckOut,
-  paying: renderPay,
-  waiting: renderPay,
-  paid: renderOrder,
-  tooLate: ({ shop: { till } }) => html`<button class="go" id="again" @click=${() => till.close()}>${text('chooseAgain')}</button>`,
-};
+/** The steps before there is an order. @type {Partial<Record<import('./purchase-states.js').State, (page: Page) => unknown>>} */
+const NEXT_STEPS = { looking: renderBest, choosing: renderHold, holding: renderCheckOut };
 
 /** The bar that is always in view: what it is about, what that costs, and the one next step. @param {Page} page */
 export function renderNext(page) {
   const { sells, state } = page.shop;
-  return sells && page.known && !(page.calledOff && state === 'looking')
-    ? html`<div class="onward" role="group" aria-label=${text('nextStep')}>${listsTickets(page) ? page.needRest()?.renderGetTickets(page) : NEXT_STEPS[state](page)}</div>`
+  return (sells || offersWaitingList(page)) && page.known && !(page.calledOff && state === 'looking')
+    ? html`<div class="onward" role="group" aria-label=${text('nextStep')}>${stepOf(page)?.(page)}</div>`
     : nothing;
+}
+
+/** @param {Page} page */
+function stepOf(page) {
+  if (offersWaitingList(page)) {
+    return page.needRest()?.renderJoin;
+  }
+  return listsTickets(page) ? page.needRest()?.renderGetTickets : NEXT_STEPS[page.shop.state] ?? page.needRest()?.renderOrderStep;
+}
+
+/** Whether joining the waiting list is all that this visitor can do. @param {Page} page */
+export function offersWaitingList({ soldOut, about, shop: { state, sale, closed } }) {
+  return soldOut && about?.waitingList && state === 'looking' && !sale.early && !closed && sale.state !== 'closed';
 }
 
 /** Whether the ticket list stands in for the map and the basket. @param {Page} page */
 export function listsTickets(page) {
-  return page.admission && ['looking', 'choosing', 'holding'].includes(page.shop.state);
+  return page.admission && page.shop.state in NEXT_STEPS;
 }
 
 /** @param {Page} page */
@@ -89,31 +92,6 @@ async function book(shop) {
     await ways.learn(shop.desk);
   }
   return ways.hasForm ? shop.checkOut() : shop.pay();
-}
-
-/** @param {Page} page */
-function renderPay(page) {
-  const { till, busy } = page.shop;
-  if (!till.order || !page.needRest()) {
-    return nothing;
-  }
-  const { total, currency, currencyDigits } = till.order;
-  return html`${page.needRest()?.renderAcceptance(till.ways.seller)}<button class="go" id="pay" form="payment" ?disabled=${busy || (total > 0 && !till.ways.offered?.length)}>${till.paying
-    ? html`<i class="turn"></i>${total > 0 ? text('paying') : text('booking')}`
-    : total === 0 ? text('book') : payWords(till.ways, money(total, currency, currencyDigits))}</button>`;
-}
-
-/** The button says that it costs money, whenever that is paid. @param {{card: boolean}} ways @param {string} price */
-function payWords(ways, price) {
-  return ways.card ? text('pay', { price }) : text('orderFor', { price });
-}
-
-/** @param {Page} page */
-function renderOrder(page) {
-  const [order] = page.shop.till.paid.slice(-1);
-  return html`<a class="go order" href=${order.link}>${order.awaited ? orderText('howToPay') : orderText('ticketsOf', { order: order.order })}</a>
-    ${page.soldOut || page.shop.shut ? nothing
-      : html`<button class="other" id="more" @click=${() => page.buyMore()}>${text('moreSeats')}</button>`}`;
 }
 
 /** @param {import('./basket.js').Places} objects */

@@ -1,5 +1,6 @@
 // @ts-check
 import { html, nothing } from 'lit';
+import { noteAddress } from './mail-notice.js';
 import { lineParts, placeName } from './map-words.js';
 import './order-taxes.js';
 import { stateWords } from './order-words.js';
@@ -45,7 +46,11 @@ export function renderPayment(shop, order, organiser) {
     event.preventDefault();
     const { elements } = /** @type {HTMLFormElement} */ (event.target);
     const card = /** @type {HTMLInputElement | null} */ (elements.namedItem('card'))?.value.replaceAll(' ', '');
-    shop.pay(card, readBuyer(shop, elements));
+    const buyer = readBuyer(shop, elements);
+    if (buyer) {
+      noteAddress(shop, order.order, buyer.mail);
+    }
+    shop.pay(card, buyer);
   };
   const inLine = till.paying && order.paymentLine;
   return html`${inLine ? nothing : renderClock(shop, text('toPay'), text('toPayLate'))}

@@ -2,7 +2,7 @@
 import { css } from 'lit';
 import { placesStyle } from './places-style.js';
 
-/** How the payment and the tickets look. It comes with them, after the page's own style. */
+/** How the payment, the poster and a printout look. It comes with them, after the page's own style. */
 export const restStyle = css`
   ${placesStyle}
   .lines { display: grid; gap: 6px; margin: 0 0 12px; padding: 0; list-style: none; font-size: 14px; }
@@ -30,11 +30,21 @@ export const restStyle = css`
   .ended p { margin: 5px 0 0; font-size: 14px; }
   :is(.ended, .bought) a { color: var(--text); }
   .bought { margin: 8px 0 0; color: var(--muted); font-size: 14px; }
-  .ticket { padding: 20px 22px 18px; border-radius: 16px; background: var(--raised); box-shadow: inset 0 4px 0 var(--good), 0 0 0 1px var(--line); }
-  .ticket + .ticket { margin-top: 14px; }
-  .ticket .done { margin: 0; color: var(--good); font-weight: 650; }
-  .ticket .due { color: var(--warn); }
-  .ticket h2 { margin: 2px 0 16px; font-size: 23px; line-height: 1.2; font-weight: 680; letter-spacing: -.015em; text-transform: none; color: var(--text);
-    text-wrap: balance; }
-  .ticket > p:not(.done) { margin: 14px 0 0; color: var(--muted); font-size: 14px; }
+  a.go { display: grid; place-items: center; text-decoration: none; white-space: nowrap; }
+  .onward .other { line-height: 1.2; white-space: normal; }
+  .ways legend { padding: 0 0 8px; font-size: 13px; color: var(--muted); }
+  .choice seatkeeper-list { flex: 1; }
+  .ways { padding: 0; border: 0; }
+  .thumbnail button { display: block; width: 100%; height: 100%; padding: 0; border: 0; background: none; cursor: zoom-in; pointer-events: auto; }
+  .thumbnail img { display: block; max-width: 100%; max-height: 100%; margin: 0 auto; border-radius: 6px; }
+  @media print {
+    :host { display: block; height: auto; }
+    .house { display: flex; flex-direction: column; }
+    header { position: static; order: -1; }
+    header::before { content: none; }
+    .house seatkeeper-map { position: relative; inset: 0; margin: 0 auto; width: calc(var(--screen-width) * 1px); height: calc(var(--screen-height) * 1px);
+      zoom: min(680 / var(--screen-width), 600 / var(--screen-height)); }
+    aside { box-shadow: none; }
+    .house:has(.tools.dark) seatkeeper-map { filter: invert(1) hue-rotate(180deg); }
+  }
 `;

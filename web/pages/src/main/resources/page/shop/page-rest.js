@@ -1,22 +1,30 @@
 // @ts-check
 import { CardForm } from './card-form.js';
-import './legal-links.js';
+import { dropAddress } from './mail-notice.js';
 import { admissionStyle, renderDescription, renderGetTickets, renderPoster, renderTicketTypes } from './page-admission.js';
+import { confirmationStyle } from './page-confirmation.js';
 import { figuresStyle, renderFigures, renderProof, renderPulse } from './page-figures.js';
+import { footerStyle, renderFooter } from './page-footer.js';
+import { renderLapsed } from './page-lapsed.js';
+import { renderOrderStep, renderOrders } from './page-order.js';
 import { rest } from './page-parts.js';
-import { renderEnded, renderPayment } from './page-payment.js';
 import { restStyle } from './page-rest-style.js';
-import { renderAcceptance } from './page-seller.js';
-import { renderBought, renderTicket } from './page-ticket.js';
+import { renderBought } from './page-ticket.js';
+import { renderJoin, renderWaitingList } from './page-waiting-list.js';
 import './seatkeeper-list.js';
-import { dialogStyle, renderDialog } from './show-dialog.js';
+import { dialogStyle, renderDialog, renderThumbnail } from './show-dialog.js';
 
 /**
- * What the buyer's page does not need for the first choice: the lists of seats and of ticket types, the payment, the tickets,
- * the event's description, the legal links, and the demo's figures.
+ * What the buyer's page does not need for the first choice: the lists of seats and of ticket types, the payment, the confirmation,
+ * the event's description, the footer, and the demo's figures.
  */
-rest.parts = {
-  CardForm, restStyle, renderAcceptance, renderBought, renderEnded, renderPayment, renderTicket,
-  admissionStyle, renderDescription, renderGetTickets, renderPoster, renderTicketTypes,
-  dialogStyle, renderDialog, figuresStyle, renderFigures, renderProof, renderPulse,
+const parts = {
+  styles: [restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle],
+  CardForm, dropAddress, renderBought, renderLapsed, renderOrderStep, renderOrders,
+  renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderWaitingList,
+  dialogStyle, renderDialog, renderThumbnail, renderFooter, renderFigures, renderProof, renderPulse,
 };
+
+/** @typedef {typeof parts} Parts */
+
+rest.parts = parts;

@@ -1,7 +1,6 @@
 // @ts-check
 import { html, nothing } from 'lit';
 import { groupsOf, lineParts, ownName, placeName, placesName } from './map-words.js';
-import { money } from './price-list.js';
 import { textsOf } from './texts.js';
 
 /**
@@ -28,17 +27,6 @@ export function renderPlaces({ lines }) {
 /** A line's category, unless that is also its place's name, and its ticket type. @param {Order['lines'][number]} line */
 export function kindOf(line) {
   return [line.categoryName === placeName(lineParts(line)) ? '' : line.categoryName, line.ticketTypeName].filter(Boolean).join(', ');
-}
-
-/** An order that is done: what all of it was for. @param {Order} order @param {boolean} lasts whether a reload finds it again */
-export function renderTicket(order, lasts) {
-  const kinds = [...new Set(order.lines.map(kindOf))];
-  const told = { price: money(order.total, order.currency, order.currencyDigits) };
-  const paid = order.currency ? ` · ${order.awaited ? text('toPay', told) : text('paid', told)}` : '';
-  return html`<article class="ticket"><p class="done ${order.awaited ? 'due' : ''}">${order.awaited ? text('toBePaid') : text('booked')}</p><h2>${order.eventName}</h2>
-    ${renderPlaces(order)}
-    <p>${kinds.join('; ')}${paid}</p>
-    ${lasts ? nothing : html`<p class="unkept">${text('saveTheLink')}</p>`}</article>`;
 }
 
 /** An order that is done, while the visitor goes on buying. @param {Order} order */

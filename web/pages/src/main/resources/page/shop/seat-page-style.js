@@ -15,9 +15,12 @@ export const style = css`
     align-items: flex-start; pointer-events: none; }
   h1 { margin: 0; font-size: 25px; line-height: 1.15; font-weight: 680; letter-spacing: -.022em; text-wrap: balance;
     text-shadow: 0 1px 18px var(--page); }
-  header p { margin: 3px 0 0; color: var(--muted); font-size: 13.5px; }
+  .venue { margin-bottom: 6px; }
+  .venue a { flex: none; padding: 3px 0; color: var(--muted); font-weight: 400; pointer-events: auto; }
+  .thumbnail { flex: none; width: 64px; height: 88px; }
+  aside .header-image { border-radius: 0; }
 
-  .tools { position: absolute; left: 24px; bottom: 24px; display: flex; flex-direction: column; overflow: hidden;
+  .tools { position: absolute; left: 24px; bottom: 56px; display: flex; flex-direction: column; overflow: hidden;
     border-radius: 12px; background: color-mix(in srgb, var(--panel) 96%, transparent); box-shadow: 0 0 0 1px var(--line); }
   .tools button { width: 44px; height: 44px; border: 0; background: none; color: var(--text); cursor: pointer;
     display: grid; place-items: center; }
@@ -25,13 +28,13 @@ export const style = css`
   .tools svg { width: 17px; height: 17px; stroke: currentColor; fill: none; stroke-width: 1.8; stroke-linecap: round;
     stroke-linejoin: round; }
 
-  .legend { position: absolute; right: 24px; bottom: 24px; display: flex; flex-wrap: wrap; gap: 4px 18px; max-width: calc(100% - 108px);
+  .legend { position: absolute; right: 24px; bottom: 56px; display: flex; flex-wrap: wrap; gap: 4px 18px; max-width: calc(100% - 108px);
     padding: 9px 16px; font-size: 12.5px; border-radius: 19px; color: var(--muted); background: color-mix(in srgb, var(--panel) 96%, transparent);
     box-shadow: 0 0 0 1px var(--line); }
   .legend span { white-space: nowrap; display: flex; align-items: center; gap: 7px; }
   .legend svg { width: 13px; height: 13px; }
 
-  @media screen and (min-width: 861px) { .house:has(show-about[dated]) seatkeeper-map { top: 36px; } }
+  @media screen and (min-width: 861px) { seatkeeper-map { inset: max(var(--heading, 0px) - 28px, 26px) 0 44px; } }
 
   .legend.inline { display: none; }
   aside { display: flex; flex-direction: column; min-height: 0; background: var(--panel); box-shadow: -1px 0 0 var(--line); }
@@ -48,7 +51,6 @@ export const style = css`
   .onward small { display: block; color: var(--muted); font-size: 13px; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
   .onward p + .go { flex: none; min-width: 128px; }
   .onward :is(#best, .order, .other) { padding: 0 10px; }
-  .onward .other { line-height: 1.2; white-space: normal; }
 
   .kinds { display: grid; gap: 2px; margin: 0 -12px; }
   .kinds button { display: grid; grid-template-columns: 12px 1fr auto; gap: 0 11px; align-items: center; text-align: left; min-height: 48px;
@@ -70,7 +72,6 @@ export const style = css`
   .go, .other { border: 0; border-radius: 11px; min-height: 48px; padding: 0 18px; font: inherit; font-weight: 640; cursor: pointer; }
   .go { flex: 1; background: var(--accent); color: var(--accent-text); }
   .go:hover { filter: brightness(1.06); }
-  a.go { display: grid; place-items: center; text-decoration: none; white-space: nowrap; }
   .quiet { min-height: 44px; padding: 0; border: 0; background: none; color: var(--muted); font: inherit; font-size: 14px; text-decoration: underline;
     text-underline-offset: 3px; cursor: pointer; }
   .quiet:hover { color: var(--text); }
@@ -113,8 +114,6 @@ export const style = css`
   .sum dd { margin: 0; text-align: right; }
   .sum b { color: var(--text); font-size: 16px; }
   .pay label, .code label { font-size: 13px; color: var(--muted); }
-  .ways { display: grid; gap: 8px; margin: 0; padding: 0; border: 0; }
-  .ways legend { padding: 0 0 8px; font-size: 13px; color: var(--muted); }
   .more { display: flex; gap: 12px; align-items: center; justify-content: space-between; margin: 0 0 14px; padding: 10px 10px 10px 14px;
     border-radius: 11px; background: var(--raised); box-shadow: inset 3px 0 0 var(--warn); }
   .more p { margin: 0; font-size: 13.5px; }
@@ -160,7 +159,6 @@ export const style = css`
     font-size: 14px; font-weight: 600; cursor: pointer; }
   .switch button[aria-pressed='true'] { background: var(--panel); color: var(--text); box-shadow: 0 0 0 1px var(--line); }
   .listing .choice { flex: 1 0 340px; display: flex; flex-direction: column; min-height: 0; }
-  .choice seatkeeper-list { flex: 1; }
 
   .told.offer { padding: 14px 16px; }
   .offer p { margin: 0 0 12px; }
@@ -168,17 +166,14 @@ export const style = css`
   @media (hover: none) { kbd { display: none; } }
   kbd { font: inherit; font-size: 12px; margin-left: 6px; padding: 1px 6px; border-radius: 5px; box-shadow: 0 0 0 1px currentColor; opacity: .8; }
 
-  .told { position: absolute; z-index: 1; left: 50%; bottom: 84px; transform: translateX(-50%); width: max-content; max-width: min(460px, 86%);
+  .told { position: absolute; z-index: 1; left: 50%; bottom: 108px; transform: translateX(-50%); width: max-content; max-width: min(460px, 86%);
     padding: 11px 18px; border-radius: 12px; background: var(--tip); box-shadow: var(--shadow), 0 0 0 1px var(--line); font-size: 14px; }
   .told.warn { box-shadow: var(--shadow), inset 3px 0 0 var(--warn); }
   .told.good { box-shadow: var(--shadow), inset 3px 0 0 var(--good); }
   .note { margin: auto 0 0; padding: 14px 24px; color: var(--faint); font-size: 12px; }
+  .note.test { margin: 0; padding: 5px 4px; background: var(--raised); color: var(--text); text-align: center; }
   .inside { margin: 0; padding: 14px 24px 0; color: var(--muted); font-size: 14px; }
   .inside b { color: var(--text); font-size: 17px; font-variant-numeric: tabular-nums; }
-  .find { margin: 0; padding: 0 24px; font-size: 14px; }
-  .find a { display: inline-block; padding: 10px 0; color: var(--muted); }
-  language-choice { padding: 0 24px 8px; }
-  legal-links { padding: 0 24px; }
   .fees { margin-bottom: 6px; font-size: 12.5px; }
   .wait b { color: var(--text); font-weight: 640; font-size: 17px; }
   .wait p { margin: 8px auto 0; max-width: 44ch; text-wrap: balance; }
@@ -193,14 +188,13 @@ export const style = css`
     aside { position: absolute; z-index: 2; inset: auto 0 0; height: var(--choosing); border-radius: 16px 16px 0 0; box-shadow: 0 -1px 0 var(--line); }
     aside:not([data-shows~='house']) { height: auto; min-height: var(--choosing); max-height: 80%; box-shadow: var(--shadow), 0 -1px 0 var(--line); }
     aside.listing[data-shows~='house'] { height: 64%; }
-    [data-state='holding'] .choice, [data-state='choosing'] h2, .note.test { display: none; }
+    [data-state='holding'] .choice, [data-state='choosing'] h2, aside .header-image { display: none; }
     section { padding: 12px 16px; }
     /* Smaller letters have some phones zoom in. */
     select, input { font-size: 16px; }
     section + section { padding-top: 0; border-top: 0; }
     .contest { padding: 12px 16px 0; }
     .onward { padding: 10px 16px 12px; }
-    language-choice, legal-links, .find { padding: 0 16px; }
     .inside { padding: 8px 16px 0; }
     main .legend { display: none; }
     .banner { left: 14px; right: 14px; top: calc(var(--heading, 46px) + 20px); }
@@ -208,23 +202,18 @@ export const style = css`
     .told { bottom: 18px; left: 14px; right: 66px; width: auto; max-width: none; transform: none; }
     .house:not([data-shows~='house']) .told { inset: 12px 12px auto; }
     .house:not([data-shows~='house']) .tools { display: none; }
-    header { left: 16px; right: 16px; top: 14px; }
+    header { left: 16px; right: 16px; top: 14px; gap: 10px; }
     header::before { inset: -14px -16px -34px; }
     h1 { font-size: 19px; }
+    .thumbnail { width: 48px; height: 68px; }
+    .venue { font-size: 13px; }
+    .sheet { border-radius: inherit; }
     .tools { left: auto; right: 14px; bottom: 14px; }
     .legend.inline { position: static; display: flex; flex-wrap: wrap; gap: 8px 16px; margin-top: 14px; padding: 0; border-radius: 0;
       background: none; box-shadow: none; max-width: none; }
   }
   @media print {
-    :host { display: block; height: auto; }
-    .house { display: flex; flex-direction: column; }
-    header { position: static; order: -1; }
-    header::before { content: none; }
-    .house seatkeeper-map { position: relative; inset: 0; margin: 0 auto; width: calc(var(--screen-width) * 1px); height: calc(var(--screen-height) * 1px);
-      zoom: min(680 / var(--screen-width), 600 / var(--screen-height)); }
-    aside { box-shadow: none; }
-    .house:has(.tools.dark) seatkeeper-map { filter: invert(1) hue-rotate(180deg); }
-    .tools, .legend, .told, .banner, .onward, .skip, .find, .acts, .drop, .presale, .choice .ways, form, language-choice { display: none !important; }
+    .tools, .legend, .told, .banner, .onward, .skip, .acts, .drop, .presale, .choice .ways, form, footer { display: none !important; }
   }
   @media (prefers-reduced-motion: reduce) { *, *::before { transition: none !important; animation: none !important; } }
 `;

@@ -18,6 +18,7 @@ import { SeatSearch } from './seat-search.js';
 import { buyerOf } from './shop-desk.js';
 import { Shop } from './shop.js';
 import { texts, textsOf } from './texts.js';
+import { venueStyle } from './venue-look.js';
 
 /** @typedef {import('./map-counts.js').Count} Count */
 
@@ -63,7 +64,7 @@ export class SeatPage extends LitElement {
     about: { state: true },
   };
 
-  static styles = style;
+  static styles = [venueStyle, style];
 
   constructor() {
     super();
@@ -153,7 +154,10 @@ export class SeatPage extends LitElement {
     shop.code.linked = new URLSearchParams(location.search).get('code') ?? '';
     shop.till.cards = this.cards;
     shop.till.isStillHeld = () => this.showsHeld();
-    shop.till.buyerNotStored = () => this.say(text('buyerNotKept'), 'warn');
+    shop.till.buyerNotStored = () => {
+      rest.parts?.dropAddress(shop);
+      this.say(text('buyerNotKept'), 'warn');
+    };
     const on = (/** @type {string} */ name, /** @type {(detail: any) => void} */ action) =>
       shop.addEventListener(name, (event) => action(/** @type {CustomEvent} */ (event).detail));
     on('change', () => {
@@ -196,12 +200,13 @@ export class SeatPage extends LitElement {
   updated() {
     const { state, till: { order, ways } } = this.shop;
     this.toggleAttribute('admission', this.admission);
+    this.toggleAttribute('confirmed', state === 'paid');
     const paying = STATES[state].shows.includes('payment');
     const shown = paying ? 'paying' : state;
     if (shown !== this.shown) {
       this.shown = shown;
       this.renderRoot.querySelector('.sheet')?.scrollTo(0, 0);
-      if (this.admission && !STATES[state].shows.includes('prices')) {
+      if (!STATES[state].shows.includes('prices')) {
         scrollTo(0, 0);
       }
       if (paying || state === 'holding') {
@@ -232,7 +237,7 @@ export class SeatPage extends LitElement {
   }
 
   takeRest() {
-    this.shadowRoot?.adoptedStyleSheets.push(...[rest.parts?.restStyle, rest.parts?.admissionStyle, rest.parts?.figuresStyle].flatMap((each) => each?.styleSheet ?? []));
+    this.shadowRoot?.adoptedStyleSheets.push(...rest.parts?.styles.flatMap((each) => each.styleSheet ?? []) ?? []);
     this.requestUpdate();
   }
 
@@ -268,7 +273,7 @@ export class SeatPage extends LitElement {
   }
 
   get map() {
-    return /** @type {import('./seatkeeper-map.js').SeatkeeperMap} */ (this.renderRoot.querySelector('seatkeeper-map'));
+    return /** @type {import('./map-element.js').SeatkeeperMap} */ (this.renderRoot.querySelector('seatkeeper-map'));
   }
 
   async describeEvent() {
@@ -435,6 +440,7 @@ export class SeatPage extends LitElement {
       </main>
       ${this.known || !this.failure ? renderAside(this) : nothing}
       ${this.admission ? this.needRest()?.renderDescription(this) : nothing}
+      ${rest.parts?.renderFooter(this)}
       <div class="ear" role="status">${this.heard.polite}</div>
       <div class="ear" role="alert">${this.heard.urgent}</div>`;
   }

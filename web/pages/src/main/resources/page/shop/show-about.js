@@ -24,7 +24,7 @@ export class ShowAbout extends LitElement {
     :host { display: block; color: var(--muted); font-size: 13.5px; }
     p { margin: 3px 0 0; }
     .off { padding: 8px 12px; border-radius: 10px; background: var(--panel); color: var(--text); box-shadow: inset 4px 0 0 var(--warn); white-space: pre-line; }
-    button, #waiting-list { padding: 0 2px; border: 0; background: none; color: var(--accent); font: inherit; cursor: pointer; pointer-events: auto;
+    button { padding: 0 2px; border: 0; background: none; color: var(--accent); font: inherit; cursor: pointer; pointer-events: auto;
       text-decoration: underline; text-underline-offset: 3px; }
     :is(button, a):focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; border-radius: 4px; }
     .dates { display: flex; flex-wrap: wrap; gap: 6px; align-items: center; margin-top: 7px; }
@@ -49,7 +49,7 @@ export class ShowAbout extends LitElement {
     this.closed = false;
     /** Whether somebody has asked for more: only then it is written, and its picture loaded. */
     this.opened = false;
-    /** Who sells, and the show's other dates. @type {{house?: string, logo?: string, otherDates?: OtherDate[], waitingList?: boolean}} */
+    /** Who sells, and the show's other dates. @type {{house?: string, logo?: string, otherDates?: OtherDate[]}} */
     this.around = {};
     /** Loads the dialog. @type {import('./later-module.js').LaterModule | null} */
     this.later = null;
@@ -75,8 +75,6 @@ export class ShowAbout extends LitElement {
       const { show, calledOff, ...around } = about;
       this.dispatchEvent(new CustomEvent('about', { detail: about }));
       Object.assign(this, { show, calledOff, around });
-      // The line of dates needs room above the map.
-      this.toggleAttribute('dated', around.otherDates?.length > 0);
       if (calledOff !== undefined) {
         this.dispatchEvent(new CustomEvent('called-off'));
       }
@@ -88,8 +86,7 @@ export class ShowAbout extends LitElement {
     return html`${this.calledOff === undefined ? nothing : html`<p class="off" role="status"><b>${text('calledOff')}</b> ${this.calledOff}</p>`}
       <p>${summaryOf(this.show, this.house)}
       ${this.hasMore ? html`<button id="about" @click=${this.open}>${text('aboutShow')}</button>` : nothing}
-      ${dates.length > 0 ? html`<button id="other-dates" @click=${this.open}>${text('otherDates')}</button>` : nothing}
-      ${this.around.waitingList ? html`<a id="waiting-list" href="/e/${encodeURIComponent(this.event)}/waiting-list">${text('waitingList')}</a>` : nothing}</p>
+      ${dates.length > 0 ? html`<button id="other-dates" @click=${this.open}>${text('otherDates')}</button>` : nothing}</p>
       ${this.renderDates(dates.slice(0, MOST_DATES), dates.length > MOST_DATES ? html`<button @click=${this.open}>${text('allDates')}</button>` : nothing)}
       ${this.opened ? rest.parts?.renderDialog(this) : nothing}`;
   }

@@ -19,7 +19,7 @@ const text = textsOf('shop');
 const TOWN_FIRST = ['GB', 'IE', 'US', 'CA', 'AU', 'NZ', 'IN', 'ZA'];
 
 /** @param {Place} place */
-function addressOf({ name, street, postalCode, town, country = '' }) {
+export function addressOf({ name, street, postalCode, town, country = '' }) {
   const locality = TOWN_FIRST.includes(country) ? [town, postalCode] : [postalCode, town];
   return [name, street, locality.filter(Boolean).join(' ')].filter(Boolean).join(', ');
 }
@@ -43,5 +43,13 @@ export function renderDetails(show, event) {
   return html`${show.subtitle ? html`<p><b>${show.subtitle}</b></p>` : nothing}
     ${show.text ? renderMarked(show.text) : nothing}
     <dl>${rows.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
-    ${show.startsAt ? html`<p><a href="/e/${encodeURIComponent(event)}/show.ics" download="${event}.ics">${text('showCalendar')}</a></p>` : nothing}`;
+    ${show.startsAt ? html`<p>${renderCalendarLink(event)}</p>` : nothing}`;
+}
+
+/**
+ * @param {string} event
+ * @param {string} look the link's class
+ */
+export function renderCalendarLink(event, look = '') {
+  return html`<a class=${look} href="/e/${encodeURIComponent(event)}/show.ics" download="${event}.ics">${text('showCalendar')}</a>`;
 }

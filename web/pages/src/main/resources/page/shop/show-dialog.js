@@ -35,3 +35,9 @@ export function renderDialog(about) {
     ${renderDetails(show, about.event)}
     <form method="dialog"><button>${text('showClose')}</button></form></dialog>`;
 }
+
+/** The poster beside the seat map's heading. It opens the dialog, which shows it in full. @param {import('./seat-page.js').SeatPage} page */
+export function renderThumbnail({ about, renderRoot }) {
+  const open = () => /** @type {import('./show-about.js').ShowAbout} */ (renderRoot.querySelector('show-about')).open();
+  return html`<button aria-label=${text('aboutShow')} @click=${open}><img src="/v1/pictures/${about?.show.picture}" alt=""></button>`;
+}

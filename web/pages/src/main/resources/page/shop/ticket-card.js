@@ -1,9 +1,11 @@
 // @ts-check
-import { LitElement, css, html, nothing, svg } from 'lit';
+import { LitElement, css, html, nothing } from 'lit';
 import { timeAt } from './formats.js';
 import { language } from './language.js';
 import { textsOf } from './texts.js';
+import { renderQrCode } from './ticket-qr.js';
 import './ticket-resale.js';
+import { hideBroken } from './venue-look.js';
 
 const text = textsOf('ticket');
 
@@ -17,10 +19,6 @@ const text = textsOf('ticket');
  *   show: { subtitle: string, startsAt: string | null, doorsAt: string | null, timeZone: string, house: string, town: string, ageLimit?: number }
  * }} Ticket
  */
-
-/** A QR code is read only with this much white around it, in modules. */
-const QUIET = 4;
-const MODULES = 37;
 
 /** @type {Record<string, () => string>} */
 const PLACES = { seat: () => text('seat'), table: () => text('table'), booth: () => text('booth'), area: () => text('area') };
@@ -76,7 +74,7 @@ export class TicketCard extends LitElement {
   render() {
     const { ticket, seller: { house, logo } } = this;
     return ticket ? html`<article aria-label="${text('ticket')} ${ticket.number}">
-      <header>${house || logo ? html`<p class="house">${logo ? html`<img src="/v1/pictures/${logo}" alt="" @error=${hide}>` : nothing}${house}</p>` : nothing}
+      <header>${house || logo ? html`<p class="house">${logo ? html`<img src="/v1/pictures/${logo}" alt="" @error=${hideBroken}>` : nothing}${house}</p>` : nothing}
         <h2>${ticket.eventName}</h2>${renderShow(ticket)}</header>
       ${renderPlace(ticket)}
       ${ticket.code ? this.renderCode(ticket) : renderVoid(ticket)}
@@ -86,10 +84,8 @@ export class TicketCard extends LitElement {
 
   /** @param {Ticket} ticket */
   renderCode(ticket) {
-    const side = MODULES + 2 * QUIET;
     return html`<figure>
-        <svg viewBox="${-QUIET} ${-QUIET} ${side} ${side}" role="img" aria-label=${text('code', { number: ticket.number })} shape-rendering="crispEdges">
-          ${svg`<path fill="#fff" d="M-4-4h45v45h-45z"/><path fill="#000" d=${ticket.picture}/>`}</svg>
+        ${renderQrCode(ticket, text('code', { number: ticket.number }))}
         <figcaption>${ticket.number}${ticket.test ? html` · <span class="test">${text('test')}</span>` : nothing}</figcaption></figure>
       <div class="pass"><div class="acts">
           ${'share' in navigator ? html`<button id="share" @click=${this.share}>${text('passOn')}</button>` : nothing}
@@ -122,11 +118,6 @@ export class TicketCard extends LitElement {
 function renderVoid({ resale }) {
   const why = resale?.status === 'transferred' ? text('transferred') : resale?.status === 'resold' ? text('resold') : text('cancelled');
   return html`<div class="gone" role="status"><b>${why}</b><p>${text('cancelledMeans')}</p></div>`;
-}
-
-/** A ticket opens without a network; its logo may not. @param {{target: HTMLElement}} event */
-function hide({ target }) {
-  target.hidden = true;
 }
 
 /** @param {Ticket} ticket */

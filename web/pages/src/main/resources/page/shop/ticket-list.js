@@ -18,6 +18,7 @@ export class TicketList extends LitElement {
     event: { attribute: false },
     order: { attribute: false },
     about: { attribute: false },
+    corrections: { attribute: false },
     known: { state: true },
   };
 
@@ -40,13 +41,15 @@ export class TicketList extends LitElement {
     this.order = '';
     /** How the order stands, since tickets come and go with that; empty where places were booked without one. */
     this.about = '';
+    /** A resale or an exchange changes the tickets, but not the order's state. */
+    this.corrections = 0;
     /** @type {Tickets | null} */
     this.known = null;
   }
 
   /** @param {Map<string, unknown>} changed */
   willUpdate(changed) {
-    if (changed.has('about') || changed.has('order')) {
+    if (changed.has('about') || changed.has('order') || changed.has('corrections')) {
       this.load();
     }
   }
@@ -61,12 +64,12 @@ export class TicketList extends LitElement {
 
   /** Reads the tickets, part by part for large groups, until the order stands otherwise. */
   async load() {
-    const { about } = this;
+    const { about, corrections } = this;
     /** @type {Ticket[]} */
     const tickets = [];
     let after = '0';
     let first = true;
-    for (let tries = 0; this.isConnected && this.about === about; tries++) {
+    for (let tries = 0; this.isConnected && this.about === about && this.corrections === corrections; tries++) {
       const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ after, key: this.key })}`).catch(() => null);
       const found = response?.ok ? await response.json().catch(() => null) : null;
       // The first answer was asked for together with the order, which may have been paid or cancelled in between.
@@ -106,20 +109,15 @@ export class TicketList extends LitElement {
     this.dispatchEvent(new CustomEvent('tickets', { detail: found }));
   }
 
-  renderResold() {
-    const count = this.known?.resold;
-    return count ? html`<section><p id="resold">${text('resoldCount', { count })}</p></section>` : nothing;
-  }
-
   render() {
     const { known } = this;
     if (known?.state === 'unpaid') {
       return html`<section><p id="unpaid">${text('unpaid')}</p></section>`;
     }
     if (known?.state === 'cancelled' && !this.about) {
-      return html`<section><p>${text('allCancelled')}</p></section>${this.renderResold()}`;
+      return html`<section><p>${text('allCancelled')}</p></section>`;
     }
-    const gone = html`${known?.transferred ? html`<section><p id="transferred">${text('transferredCount', { count: known.transferred })}</p></section>` : nothing}${this.renderResold()}`;
+    const gone = known?.transferred ? html`<section><p id="transferred">${text('transferredCount', { count: known.transferred })}</p></section>` : nothing;
     return known && known.tickets.length > 0 ? html`<section aria-labelledby="title" @resale=${this.load}>
       <h2 id="title">${text('tickets', { count: known.tickets.length })}</h2>
       <p>${text('showAtTheDoor')}

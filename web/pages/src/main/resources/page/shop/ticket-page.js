@@ -7,6 +7,7 @@ import './ticket-card.js';
 import { fetchForOffline, forgetsSoon, keepForOffline } from './ticket-keeper.js';
 import { texts, textsOf } from './texts.js';
 import './transfer-invitation.js';
+import { renderHeaderImage, venueStyle } from './venue-look.js';
 
 /** @typedef {import('./ticket-card.js').Ticket} Ticket */
 
@@ -26,10 +27,13 @@ export class TicketPage extends LitElement {
   };
 
   static styles = css`
+    ${venueStyle}
     :host { display: grid; min-height: 100dvh; place-items: start center; padding: clamp(12px, 5vh, 64px) 12px; }
     main { display: grid; gap: 16px; width: min(480px, 100%); }
     p { margin: 0; }
     .soon { color: var(--muted); font-size: 15px; }
+    /* On a phone, the code fits above the fold. */
+    @media (max-width: 480px) { :host { padding-top: 12px; } .header-image { height: 44px; } }
     @media print { language-choice, .soon { display: none; } }
   `;
 
@@ -97,7 +101,7 @@ export class TicketPage extends LitElement {
 
   render() {
     const { known, failure, state, invitation } = this;
-    return html`<main @resale=${this.look}>${invitation
+    return html`<main @resale=${this.look}>${renderHeaderImage()}${invitation
       ? html`<transfer-invitation .path=${`${this.path}/${this.ticket}/transfer`} .key=${invitation}></transfer-invitation>`
       : !known ? html`<p role="status">${failure || text('looking')}</p>`
       : state === 'unpaid' ? html`<p role="status">${text('unpaid')}</p>`

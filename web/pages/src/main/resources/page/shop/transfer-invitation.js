@@ -19,7 +19,7 @@ export class TransferInvitation extends LitElement {
   static styles = css`
     section, form, label { display: grid; gap: 12px; }
     label { gap: 4px; }
-    img { max-width: 160px; max-height: 48px; }
+    img { max-width: 160px; max-height: 40px; padding: 3px; border-radius: 6px; background: #fff; }
     input { min-width: 0; min-height: 44px; padding: 0 12px; border: 1px solid var(--muted); border-radius: 10px; background: none; color: inherit; font: inherit; font-size: 16px; }
     section { padding: 20px; border-radius: 16px; background: var(--panel); box-shadow: 0 0 0 1px var(--line); }
     h1, p { margin: 0; overflow-wrap: anywhere; }

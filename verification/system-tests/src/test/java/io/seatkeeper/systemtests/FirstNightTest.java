@@ -97,7 +97,7 @@ class FirstNightTest {
           .fill(FakeStripeCard.APPROVED.number());
       buyer.click("#pay");
       buyer.page().frameLocator("iframe[title='Your bank']").locator("#approve").click();
-      return buyer.find("a.order").textContent().replaceAll("^\\S+ ", "").strip();
+      return buyer.find("#reference").textContent();
     }
   }
 

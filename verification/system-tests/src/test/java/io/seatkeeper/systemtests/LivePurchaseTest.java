@@ -87,7 +87,7 @@ class LivePurchaseTest {
   }
 
   private static String orderOf(PageVisitor buyer) {
-    return buyer.find("a.order").textContent().replaceAll("^\\S+ ", "").strip();
+    return buyer.find("#reference").textContent();
   }
 
   @Test

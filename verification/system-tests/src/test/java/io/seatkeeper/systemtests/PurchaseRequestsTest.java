@@ -49,7 +49,7 @@ class PurchaseRequestsTest {
       buyer.click("#checkout");
       buyer.find("#buyer-mail").pressSequentially("ada@example.org", SLOWLY);
       buyer.click("#pay");
-      buyer.find("a.order").waitFor();
+      buyer.find(".ticket svg").waitFor();
       List<String> untilPaid = drain("until paid", requests);
       buyer.click("a.order");
       buyer.find("ticket-card figure").waitFor();
