@@ -123,6 +123,20 @@ public final class PriceEndpoints {
     NewPriceList body = exchange.body(NewPriceList.class);
     EventMetadata metadata = events.find(exchange);
     Prices prices = body.toPrices(PromoCodeStore.pricesOf(metadata));
+    Reply reply = setPrices(metadata, prices, hiddenTypes(body, codes.get(metadata).hidden()));
+    PriceState seen = readState(events.find(exchange));
+    return CommandDispatcher.withCausalToken(
+        toResponse(
+            PriceList.forOrganiser(
+                seen.tiers(),
+                codes.get(metadata),
+                seen.hasOpenOrders() ? ORDERS_KEEP_PRICES : null)),
+        reply);
+  }
+
+  /** Validates and sets the prices, and the ticket types that need a code. */
+  public Reply setPrices(EventMetadata metadata, Prices prices, List<String> hidden)
+      throws InterruptedException {
     PaymentProvider provider = providers.of(metadata.mode());
     if (provider != null) {
       requireChargeable(prices, provider);
@@ -132,19 +146,9 @@ public final class PriceEndpoints {
           .forEach((code, terms) -> requireChargeable(prices, provider, code, terms));
     }
     List<String> before = codes.get(metadata).hidden();
-    List<String> hidden = hiddenTypes(body, before);
-    Reply reply =
-        Set.copyOf(before).equals(Set.copyOf(hidden))
-            ? dispatcher.retryWhileMoving(() -> set(metadata, prices))
-            : set(metadata, prices, before, hidden);
-    PriceState seen = readState(events.find(exchange));
-    return CommandDispatcher.withCausalToken(
-        toResponse(
-            PriceList.forOrganiser(
-                seen.tiers(),
-                codes.get(metadata),
-                seen.hasOpenOrders() ? ORDERS_KEEP_PRICES : null)),
-        reply);
+    return Set.copyOf(before).equals(Set.copyOf(hidden))
+        ? dispatcher.retryWhileMoving(() -> set(metadata, prices))
+        : set(metadata, prices, before, hidden);
   }
 
   /**

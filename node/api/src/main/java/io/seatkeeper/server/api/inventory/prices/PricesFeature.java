@@ -9,18 +9,20 @@ import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 
 /** The routes for prices and promo codes. */
 public final class PricesFeature extends ApiFeature {
+  private final PriceEndpoints prices;
+
   public PricesFeature(
       ApiContext context, PromoCodeStore promoCodes, PromoCodeValidator codeValidator) {
     Providers providers = context.payments().providers();
-    addRoutes(
+    prices =
         new PriceEndpoints(
-                context.events(),
-                context.dispatcher(),
-                providers,
-                promoCodes,
-                codeValidator,
-                context.time())
-            .routes());
+            context.events(),
+            context.dispatcher(),
+            providers,
+            promoCodes,
+            codeValidator,
+            context.time());
+    addRoutes(prices.routes());
     addRoutes(
         new PromoCodeEndpoints(
                 context.events(),
@@ -32,5 +34,9 @@ public final class PricesFeature extends ApiFeature {
         new MovingCodeHolders(
             context.stores().of(PromoCodeStore.KIND),
             new PromoCodeHolderStore(context.personalData())));
+  }
+
+  public PriceEndpoints prices() {
+    return prices;
   }
 }
