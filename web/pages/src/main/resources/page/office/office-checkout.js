@@ -4,6 +4,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
+import { saveForDates } from './run-scope.js';
 import { randomKey } from './shop-desk.js';
 import { textsOf } from './texts.js';
 
@@ -49,10 +50,10 @@ export class OfficeCheckout extends OfficePart {
       required: form.has(`required ${key}`),
       options: type === 'choice' ? String(form.get(`options ${key}`)).split('\n').map((option) => option.trim()).filter(Boolean) : undefined,
     }));
-    return this.attempt(async () => {
+    return this.attempt(() => saveForDates(this, 'checkout', async () => {
       await this.desk.put(eventPath(this.event, 'checkout'), { ...Object.fromEntries(SWITCHES.map((name) => [name, form.has(name)])), questions });
       this.say(text('checkoutSaved'));
-    });
+    }));
   }
 
   /** Keys are never reused, because stored answers refer to them. */

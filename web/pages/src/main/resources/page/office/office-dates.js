@@ -1,21 +1,24 @@
 // @ts-check
-import { html, nothing } from 'lit';
+import { css, html, nothing } from 'lit';
+import { dateTable, renderSales, renderTable } from './date-table.js';
 import { WishOnce, eventPath } from './office-desk.js';
 import { dateOf } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { toLocal } from './office-time.js';
+import { dateState, differencesOf } from './run-words.js';
 import { datesOf, timesOf } from './show-dates.js';
 import { language } from './language.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('about');
+const officeText = textsOf('office');
 const MOST_DATES = 100;
 /** Monday first, as calendars of most places have it. */
 const WEEKDAYS = [1, 2, 3, 4, 5, 6, 0];
 
-/** Makes further dates of a show, as many at once as a run has. */
+/** Lists the dates of an event's run, and adds more. */
 export class OfficeDates extends OfficePart {
   static properties = {
     event: {},
@@ -26,10 +29,13 @@ export class OfficeDates extends OfficePart {
     times: { state: true },
     weekdays: { state: true },
     same: { state: true },
-    made: { state: true }, drafts: { state: true },
+    run: { state: true },
+    drafts: { state: true },
   };
 
-  static styles = office;
+  static styles = [office, dateTable, css`
+    @media (min-width: 721px) { table { width: calc(100% + 28px); margin: 0 -14px -10px; } }
+  `];
 
   constructor() {
     super();
@@ -42,11 +48,20 @@ export class OfficeDates extends OfficePart {
     this.times = '';
     this.weekdays = [...WEEKDAYS];
     this.same = false;
-    /** @type {{key: string, startsAt: string}[]} */
-    this.made = [];
+    /** @type {import('./run-words.js').RunDate[]} */
+    this.run = [];
     /** @type {string[]} the keys of the dates that were added as drafts, and are not yet on sale */
     this.drafts = [];
     this.wish = new WishOnce();
+  }
+
+  connectedCallback() {
+    super.connectedCallback();
+    this.load();
+  }
+
+  load() {
+    return this.latest(() => this.desk.get(eventPath(this.event, 'run')), (/** @type {{dates: OfficeDates['run']}} */ { dates }) => (this.run = dates));
   }
 
   /** Most shows begin at the same time on all their days. */
@@ -71,23 +86,42 @@ export class OfficeDates extends OfficePart {
     await this.attempt(async () => {
       const path = eventPath(this.event, 'copies');
       const { items } = await this.wish.ask(wish, (/** @type {string} */ key) => this.desk.post(path, wish, key));
-      this.made = items;
       this.drafts = wish.sameSale ? [] : items.map((/** @type {{key: string}} */ { key }) => key);
       this.say(text('made', { count: items.length }));
     });
+    // Also after a failure, which keeps the dates added before it.
+    await this.load();
   }
 
-  openAll() {
-    return this.attempt(async () => {
+  async openAll() {
+    await this.attempt(async () => {
       for (const key of this.drafts) {
         await this.desk.put(eventPath(key, 'sale', 'state'), { state: 'on-sale' });
       }
       this.drafts = [];
       this.say(text('allOpened'));
     });
+    await this.load();
   }
 
   render() {
+    const { run } = this;
+    return html`<div class="stack">${run.length > 1 ? html`<section class="card stack tight">
+      <div class="line ends"><div><h2>${officeText('run.dates', { count: run.length })}</h2><p class="hint">${officeText('run.hint')}</p></div>
+        <button class="plain small" @click=${() => /** @type {HTMLElement} */ (this.renderRoot.querySelector('#first')).focus()}>${text('dates')}</button></div>
+      ${renderTable(officeText('run.date'), run.map((date) => this.renderDate(date)))}</section>` : nothing}
+      ${this.renderForm()}</div>`;
+  }
+
+  /** @param {import('./run-words.js').RunDate} date */
+  renderDate(date) {
+    const when = dateOf(date) || officeText('noDate');
+    const settings = differencesOf(date);
+    return html`<tr><td>${date.key === this.event ? html`<b>${when}</b><small>${officeText('run.current')}</small>` : html`<a href=${eventPlace(date.key)}>${when}</a>`}
+      ${settings ? html`<small>${officeText('run.differs', { settings })}</small>` : nothing}</td>${renderSales(dateState(date), date)}</tr>`;
+  }
+
+  renderForm() {
     const { dates } = this;
     const day = new Intl.DateTimeFormat(language, { weekday: 'short', timeZone: 'UTC' });
     const value = (/** @type {'first' | 'last' | 'times'} */ name) => (/** @type {{target: HTMLInputElement}} */ { target }) => {
@@ -106,8 +140,6 @@ export class OfficeDates extends OfficePart {
       ${this.same ? nothing : html`<p class="hint">${text('asDrafts')}</p>`}
       ${dates.length > MOST_DATES ? html`<p class="notice warn">${text('tooMany', { most: MOST_DATES })}</p>` : nothing}
       <div class="line"><button class="go" id="make" ?disabled=${this.busy || dates.length === 0 || dates.length > MOST_DATES}>${dates.length > 0 ? text('make', { count: dates.length }) : text('addDates')}</button></div>
-      ${this.made.length > 0 ? html`<ul>${this.made.map(({ key, startsAt }) => html`
-        <li><a href=${eventPlace(key)}>${dateOf({ startsAt, timeZone: this.zone })}</a></li>`)}</ul>` : nothing}
       ${this.drafts.length > 0 ? html`<div><button type="button" class="plain" id="open-all" ?disabled=${this.busy} @click=${this.openAll}>${text('openAll')}</button></div>` : nothing}</form>`;
   }
 }

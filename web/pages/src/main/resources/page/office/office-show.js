@@ -6,7 +6,9 @@ import './office-mails.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { isZone, ownZone, toInstant, toLocal, zones } from './office-time.js';
-import { storePicture } from './picture-scale.js';
+import './poster-field.js';
+import { saveForDates } from './run-scope.js';
+import { DETAILS, DETAIL_FIELDS } from './run-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('about');
@@ -31,9 +33,6 @@ export class OfficeShow extends OfficePart {
 
   static styles = [office, css`
     textarea { height: 130px; padding: 10px 12px; line-height: 1.45; resize: vertical; }
-    .picture { display: flex; flex-wrap: wrap; gap: 14px; align-items: center; }
-    .picture img { width: 160px; height: 110px; border-radius: 12px; object-fit: contain; }
-    input[type='file'] { height: auto; padding: 9px 12px; }
   `];
 
   constructor() {
@@ -46,6 +45,8 @@ export class OfficeShow extends OfficePart {
     this.picture = '';
     /** How often something was changed that people with tickets have to know. */
     this.changes = 0;
+    /** The form's values when it was last loaded or saved. @type {Record<string, unknown>} */
+    this.stored = {};
   }
 
   connectedCallback() {
@@ -59,11 +60,6 @@ export class OfficeShow extends OfficePart {
   /** The zone in which the form tells times. */
   get told() {
     return this.show?.timeZone || this.zone || ownZone();
-  }
-
-  /** @param {{target: HTMLInputElement}} event */
-  async choose({ target }) {
-    this.picture = await storePicture(this, target.files?.[0]) ?? this.picture;
   }
 
   /** @param {Event} event */
@@ -88,15 +84,49 @@ export class OfficeShow extends OfficePart {
     };
     await this.attempt(async () => {
       const before = this.show ?? {};
-      if (typed('name') !== this.name) {
-        this.tell('changed', { known: await this.desk.patch(eventPath(this.event), { name: typed('name') }) });
-      }
-      const kept = await this.desk.put(eventPath(this.event, 'show'), show);
-      this.show = kept.show;
-      this.tell('changed', { show: kept.show });
-      this.changes += isMoved(before, kept.show) ? 1 : 0;
-      this.say(text('saved'));
+      const after = await saveForDates(this, 'details', () => this.store(typed('name'), show), this.settingsToShare());
+      this.changes += isMoved(before, after) ? 1 : 0;
     });
+  }
+
+  /**
+   * @param {string | undefined} name
+   * @param {object} show
+   * @returns {Promise<Show>}
+   */
+  async store(name, show) {
+    if (name !== this.name) {
+      this.tell('changed', { known: await this.desk.patch(eventPath(this.event), { name }) });
+    }
+    const kept = await this.desk.put(eventPath(this.event, 'show'), show);
+    this.show = kept.show;
+    this.tell('changed', { show: kept.show });
+    this.say(text('saved'));
+    return kept.show;
+  }
+
+  /** @param {Map<string, unknown>} changed */
+  updated(changed) {
+    if (changed.has('show')) {
+      this.stored = this.values();
+    }
+  }
+
+  /** @returns {Record<string, unknown>} the form's values by id */
+  values() {
+    const fields = /** @type {HTMLInputElement[]} */ ([...this.renderRoot.querySelectorAll('input, textarea, select')]);
+    return { ...Object.fromEntries(fields.map(({ id, type, checked, value }) => [id, type === 'checkbox' ? checked : value])), poster: this.picture };
+  }
+
+  /** Other dates take only what was edited, and so keep their own subtitle, say. Saving without an edit offers everything. */
+  settingsToShare() {
+    const edited = Object.entries(this.values()).filter(([id, value]) => value !== this.stored[id]).map(([id]) => id);
+    if (edited.length === 0) {
+      return DETAILS;
+    }
+    // Times that move with a new start belong to this date alone.
+    return Object.entries(DETAIL_FIELDS).filter(([, ids]) => ids.some((id) => edited.includes(id))).map(([setting]) => setting)
+      .filter((setting) => setting !== 'times' || !edited.includes('starts'));
   }
 
   render() {
@@ -121,9 +151,7 @@ export class OfficeShow extends OfficePart {
         <label>${text('field.country')} <select id="country"><option value=""></option>
           ${countries().map(([code, called]) => html`<option value=${code} ?selected=${code === place.country}>${called}</option>`)}</select></label></div>
       <label>${text('text')} <small>${text('textHint')}</small><textarea id="text" maxlength="4000" .value=${show.text ?? ''}></textarea></label>
-      <div class="picture">${this.picture ? html`<img src="/v1/pictures/${this.picture}" alt="">
-          <button type="button" class="plain small" @click=${() => (this.picture = '')}>${text('removePicture')}</button>` : nothing}
-        <label class="grow">${text('picture')} <input id="picture" type="file" accept="image/*" @change=${this.choose}></label></div>
+      <poster-field field="picture" .owner=${this} .picture=${this.picture} @poster=${(/** @type {CustomEvent<string>} */ { detail }) => (this.picture = detail)}></poster-field>
       <div class="fields">${field('organiser', show.organiser)} ${field('website', show.website, 500, 'url')}
         <label>${text('age')} <input id="age" type="number" min="0" max="99" .value=${String(show.ageLimit ?? '')}></label>
         ${time('sale-ends', show.saleEndsAt)}</div>

@@ -4,6 +4,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
+import { saveForDates } from './run-scope.js';
 import { feeRateOf, rateOf } from './tax-math.js';
 import { textsOf } from './texts.js';
 
@@ -88,11 +89,11 @@ export class OfficeTaxes extends OfficePart {
       fees: rate(FEES),
       ticketTypes: others.map(({ key }) => ({ ticketType: key, ...rate(key) })),
     };
-    return this.attempt(async () => {
+    return this.attempt(() => saveForDates(this, 'taxes', async () => {
       const kept = await this.desk.put(eventPath(this.event, 'taxes'), body);
       this.tell('taxes', kept.taxes);
       this.say(text(this.onTop ? 'taxes.keptOnTop' : 'taxes.kept'));
-    });
+    }));
   }
 
   render() {
@@ -101,7 +102,7 @@ export class OfficeTaxes extends OfficePart {
       <fieldset class="stack tight"><legend class="unseen">${text('taxes.title')}</legend>
         <label class="check"><input type="radio" name="on-top" id="tax-included" .checked=${!onTop} @change=${() => (this.onTop = false)}> ${text('taxes.included')}</label>
         <label class="check"><input type="radio" name="on-top" id="tax-on-top" .checked=${onTop} @change=${() => (this.onTop = true)}> ${text('taxes.onTop')}</label></fieldset>
-      <div class="scroll"><table><thead><tr><th>${text('taxes.of')}</th><th>${text('taxes.percent')}</th><th>${this.free.size > 0 ? text('taxes.reason') : ''}</th></tr></thead>
+      <div class="scroll"><table><thead><tr><th>${text('taxes.of')}</th><th>${text('taxes.percent')}</th>${this.free.size > 0 ? html`<th>${text('taxes.reason')}</th>` : html`<td></td>`}</tr></thead>
         <tbody>${repeat(this.rows(), ({ key }) => key, ({ key, name, rate }) => html`<tr><th scope="row">${name}</th>
           <td><input name="percent ${key}" required pattern="[0-9]{1,2}([.,][0-9]{1,3})?" inputmode="decimal" autocomplete="off"
             aria-label="${name}, ${text('taxes.percent')}" .value=${rate?.percent ?? ''} @input=${(/** @type {any} */ event) => this.type(key, event.target.value)}></td>

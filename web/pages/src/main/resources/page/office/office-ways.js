@@ -3,6 +3,7 @@ import { css, html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
+import { saveForDates } from './run-scope.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
@@ -63,10 +64,10 @@ export class OfficeWays extends OfficePart {
       transfer: this.transfers ? { days: numbered('days'), holder: typed('holder'), iban: typed('iban'), bic: typed('bic'), account: typed('account'), text: typed('transfer-text') } : undefined,
       counter: this.counts ? { hoursBefore: numbered('hours-before'), days: numbered('counter-days'), text: typed('counter-text') } : undefined,
     };
-    await this.attempt(async () => {
+    await this.attempt(() => saveForDates(this, 'payment-methods', async () => {
       this.take(await this.desk.put(eventPath(this.event, 'payment-ways'), ways));
       this.say(text('ways.saved'));
-    });
+    }));
   }
 
   render() {

@@ -47,9 +47,8 @@ class BoxOfficeManyEventsTest {
       owner.checkLayout("office-many-events" + suffix);
       owner.click("#more-past");
       awaitCount(owner, "office-events tbody a", UPCOMING + 1 + 20);
-      owner.find("#event-search").fill("haensel");
-      owner.click("#find-events");
-      awaitCount(owner, "office-events tbody a", 4);
+      owner.search("haensel");
+      awaitCount(owner, "#results a", 4);
       owner.checkLayout("office-event-search" + suffix);
 
       owner.page().navigate(URI.create(owner.page().url()).resolve("/").toString());

@@ -53,12 +53,10 @@ class ManagersTasksTest {
 
   @Test
   void shouldFindMuellerForFridayAndMoveHerTwoSeats() {
-    follow("Orders");
-    field("Find an order").fill("mueller");
-    press("Find");
-    clerk.find("#buyers").getByText("Jonas Müller").waitFor();
+    field("Search orders, people and events").fill("mueller");
+    clerk.find("#results").getByText("Jonas Müller").waitFor();
     clerk.checkLayout("task-find");
-    clerk.find("#buyers tr:has-text('Fri,') a").click();
+    clerk.find("#results tr:has-text('Fri,') a").click();
     press("Exchange or refund");
     field("Move to other seats").check();
     clerk.awaitMap().find("office-correction .house").scrollIntoViewIfNeeded();
@@ -76,7 +74,9 @@ class ManagersTasksTest {
 
   @Test
   void shouldCallOffSaturday() {
+    press("2 dates");
     follow("The Tempest Sat");
+    clerk.click("summary:text-is('Actions')");
     follow("Cancel event…");
     press("Cancel event…");
     clerk.awaitText("Cancel The Tempest · Sat,");
@@ -85,13 +85,16 @@ class ManagersTasksTest {
     Until.holds("its seats are free", () -> season.saturday().status("S-B-1").equals("free"));
     assertThat(season.friday().status("S-A-1")).isEqualTo("booked");
     follow("Events");
+    press("2 dates");
     clerk.find("tr:has-text('Sat,')").getByText("Cancelled").waitFor();
   }
 
   @Test
   void shouldGiveBackOneOfThreeTicketsInCash() {
+    press("2 dates");
     follow("The Tempest Fri");
-    follow("Counter");
+    follow("Door and counter");
+    clerk.page().getByRole(AriaRole.LINK, named("Counter").setExact(true)).click();
     press("Open");
     field("Quantity").fill("3");
     press("Best available");
@@ -121,12 +124,14 @@ class ManagersTasksTest {
 
   @Test
   void shouldCopyTheShowToNextSeasonWithoutAnnouncingIt() {
+    press("2 dates");
     follow("The Tempest Fri");
+    clerk.click("summary:text-is('Actions')");
     follow("Add dates…");
     field("First day").fill(season.day().plusYears(1).toString());
     press("Add 1 date");
 
-    clerk.find("office-dates li a").click();
+    clerk.find("office-dates tr:has-text('Draft') a").click();
     clerk.find(".head").getByText("Draft").waitFor();
     String year = String.valueOf(season.day().getYear() + 1);
     assertThat(clerk.find(".head h1").textContent()).contains("The Tempest", year, "19:30");

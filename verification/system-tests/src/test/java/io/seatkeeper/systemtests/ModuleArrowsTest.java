@@ -116,6 +116,7 @@ class ModuleArrowsTest {
           "admin.imports",
           "admin.events",
           "admin.overview",
+          "admin.runs",
           "admin.archive",
           "admin.analytics",
           "admin.seatsio",

@@ -39,7 +39,7 @@ class ShowPageTest {
       clerk.click("#save-show");
       clerk.awaitText("Saved.");
 
-      clerk.click("#to-dates");
+      clerk.chooseAction("#to-dates");
       clerk.fill("#first", "2099-03-06");
       clerk.fill("#last", "2099-03-12");
       clerk.fill("#times", "15:00, 19:30");
@@ -60,7 +60,7 @@ class ShowPageTest {
           "all dates are listed",
           () -> {
             visitor.page().navigate(server.url("/"));
-            return visitor.page().locator("a.show").count() == 15;
+            return visitor.page().locator(".production:only-child .dates a").count() == 15;
           });
       Accessibility.assertAccessible(visitor.page(), "the list of shows");
     }

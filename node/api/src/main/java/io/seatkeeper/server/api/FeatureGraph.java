@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.admin.moves.CellMover;
 import io.seatkeeper.server.api.admin.moves.MovesFeature;
 import io.seatkeeper.server.api.admin.overview.OverviewFeature;
 import io.seatkeeper.server.api.admin.restore.RestoreFeature;
+import io.seatkeeper.server.api.admin.runs.RunsFeature;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioFeature;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.admin.setup.SetupFeature;
@@ -80,7 +81,8 @@ final class FeatureGraph {
         register(
             new EventDetailsFeature(
                 context, salesRules.promoCodes(), salesRules.onlineSale(), StoredData.KINDS));
-    register(new PricesFeature(context, salesRules.promoCodes(), salesRules.codeValidator()));
+    PricesFeature prices =
+        register(new PricesFeature(context, salesRules.promoCodes(), salesRules.codeValidator()));
     texts = register(new CustomTextsFeature(context));
     PageTexts pageTexts = texts.texts().pageTexts();
     appearance = register(new AppearanceFeature(context, details.profiles(), pageTexts));
@@ -256,6 +258,16 @@ final class FeatureGraph {
         new OverviewFeature(
             context.events(),
             features.stream().flatMap(feature -> feature.routes().stream()).toList()));
+    register(
+        new RunsFeature(
+            context,
+            details.eventDetails(),
+            details.cancellations(),
+            salesRules.promoCodes(),
+            prices.prices(),
+            receipts.taxes(),
+            checkout.endpoints(),
+            events.index()));
     register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
     register(
         new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));

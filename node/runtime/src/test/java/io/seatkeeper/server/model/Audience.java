@@ -20,10 +20,6 @@ final class Audience {
 
   private Audience() {}
 
-  static boolean hasTier(Event event) {
-    return event.key.endsWith(".friday") || event.key.endsWith(".concert");
-  }
-
   /** A buyer answers a question and consents to marketing. */
   static void consent(Run run) {
     run.order(order -> order.is(Stage.BOOKED) && !order.mail.isEmpty())
@@ -125,7 +121,7 @@ final class Audience {
   }
 
   static void checkTiers(Run run) {
-    for (Event event : run.ledger.events.stream().filter(Audience::hasTier).toList()) {
+    for (Event event : run.ledger.events.stream().filter(each -> each.hasAdultTier).toList()) {
       JsonObject prices = run.read(event.workspace.owner(), "/v1/events/" + event.key + "/prices");
       List<Ticket> adults =
           run.ledger

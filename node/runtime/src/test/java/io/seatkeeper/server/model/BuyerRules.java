@@ -29,7 +29,7 @@ final class BuyerRules {
   }
 
   private static boolean asksAge(Run run, Event event) {
-    return run.fixture.asksAge() && event.key.endsWith(".saturday");
+    return run.fixture.asksAge() && event.key.endsWith(RunChanges.SATURDAY);
   }
 
   static JsonObject checkoutSettings(Run run, Event event) {

@@ -50,6 +50,7 @@ final class Ledger {
     long price;
     boolean cancelled;
     boolean hasCode;
+    boolean hasAdultTier;
 
     /** {@link Instant#MAX} without a date. */
     Instant starts = Instant.MAX;
@@ -65,13 +66,15 @@ final class Ledger {
     }
 
     EventSettings settings() {
-      return new EventSettings(price, cancelled, hasCode, starts, Set.copyOf(conditions));
+      return new EventSettings(
+          price, cancelled, hasCode, hasAdultTier, starts, Set.copyOf(conditions));
     }
 
     void restore(EventSettings settings) {
       price = settings.price;
       cancelled = settings.cancelled;
       hasCode = settings.hasCode;
+      hasAdultTier = settings.hasAdultTier;
       starts = settings.starts;
       conditions.clear();
       conditions.addAll(settings.conditions);
@@ -95,6 +98,7 @@ final class Ledger {
       long price,
       boolean cancelled,
       boolean hasCode,
+      boolean hasAdultTier,
       Instant starts,
       Set<SaleConditions.Condition> conditions) {}
 

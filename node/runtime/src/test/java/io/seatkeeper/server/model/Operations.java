@@ -72,6 +72,7 @@ final class Operations {
           new Operation("mail", 2, Housekeeping::mail),
           new Operation("invoice", 0.9, Housekeeping::invoice),
           new Operation("rename", 6, Organiser::rename),
+          new Operation("change run", 4, RunChanges::apply),
           new Operation("cancel event", 2, Organiser::cancelEvent),
           new Operation("delete event", 2, Organiser::deleteEvent),
           new Operation("block seats", 0.5, Organiser::blockSeats),

@@ -25,12 +25,13 @@ final class Organiser {
     Workspace main = run.node.workspaces.getFirst();
     List<Event> events =
         List.of(
-            new Event(main, run.name + "a.friday", 5000),
-            new Event(main, run.name + "a.saturday", 6000),
+            new Event(main, run.name + "a" + RunChanges.FRIDAY, 5000),
+            new Event(main, run.name + "a" + RunChanges.SATURDAY, 6000),
             new Event(main, run.name + "b.concert", 3000),
             new Event(main, run.name + "c.talk", 0),
             new Event(run.node.workspaces.getLast(), run.name + "d.rival", 4000));
     for (Event event : events) {
+      event.hasAdultTier = event.key.endsWith(RunChanges.FRIDAY) || event.key.endsWith(".concert");
       run.ledger.events.add(event);
       JsonObject body =
           JsonObject.of("key", event.key, "chart", "hall", "name", "Event", "region", "local");
@@ -50,7 +51,7 @@ final class Organiser {
                 .truncatedTo(ChronoUnit.DAYS)
                 .plus(
                     Duration.ofDays(
-                        run.fixture.days() + (event.key.endsWith(".saturday") ? 90 : 0))));
+                        run.fixture.days() + (event.key.endsWith(RunChanges.SATURDAY) ? 90 : 0))));
       }
       SaleConditions.putResale(run, event);
       put(run, event, "/checkout", BuyerRules.checkoutSettings(run, event));

@@ -141,9 +141,7 @@ final class SaleConditions {
           hasEnded(event, type) ? limited.put("until", "2020-01-01T00:00:00Z") : limited;
       case "late" -> limited.put("after", "early");
       case Ticket.ADULT ->
-          Audience.hasTier(event)
-              ? JsonObject.of("quantity", Audience.TIER_QUANTITY)
-              : new JsonObject();
+          event.hasAdultTier ? JsonObject.of("quantity", Audience.TIER_QUANTITY) : new JsonObject();
       default -> new JsonObject();
     };
   }

@@ -247,6 +247,9 @@ final class SampleRequests {
         {"dates":[{"startsAt":"2099-03-06T19:30:00Z","key":"show-two"}],"sameSale":false}
         """);
     get("/v1/events/show/link");
+    get("/v1/runs?limit=5&past=false");
+    change(
+        "POST", "/v1/events/show/run/changes", "{\"settings\":[\"poster\"],\"dates\":[\"show\"]}");
     get("/v1/events/show/daily-sales?timeZone=UTC");
     get("/v1/events/show/settlement.xlsx?lang=de");
     get("/v1/settlement?from=2000-01-01&until=2099-12-31&timeZone=UTC");

@@ -1,9 +1,16 @@
 package io.seatkeeper.server.ticketing.page;
 
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
+import io.seatkeeper.server.ticketing.run.RunKeys;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The list of events for buyers. It needs no script, so search engines and the oldest phones can
@@ -12,6 +19,13 @@ import java.util.Map;
 final class EventListingPage {
   /** A shorter list needs no search. */
   private static final int MIN_SEARCHED = 10;
+
+  /** Further dates of a production are folded away. */
+  private static final int MAX_OPEN_DATES = 6;
+
+  /** Shown on the card if all dates share them, and otherwise with each date. */
+  private static final List<Function<PublicEventListing, String>> DETAILS =
+      List.of(PublicEventListing::subtitle, date -> date.place().nameAndTown());
 
   private final PageDocument document;
 
@@ -41,11 +55,11 @@ final class EventListingPage {
       String language,
       String origin,
       String find) {
-    List<PublicEventListing> matching = requested.filter(all);
+    List<List<PublicEventListing>> matching = byProduction(requested.filter(all));
     EventListingQuery query = requested.clampPage(matching.size());
-    List<PublicEventListing> shows = query.pageOf(matching);
+    List<List<PublicEventListing>> shows = query.pageOf(matching);
     EventListingTexts words = new EventListingTexts(texts, language);
-    boolean searchable = all.size() >= MIN_SEARCHED || !query.search().isEmpty();
+    boolean searchable = matching.size() >= MIN_SEARCHED || !query.search().isEmpty();
     String items =
         (searchable ? searchForm(query, words) : "")
             + (shows.isEmpty()
@@ -65,7 +79,9 @@ final class EventListingPage {
                 "title", letterhead.name().isEmpty() ? title : letterhead.name() + " · " + title),
             Map.of(
                 "head",
-                StructuredEventData.jsonLdScript(shows, origin),
+                StructuredEventData.jsonLdScript(
+                    shows.stream().flatMap(dates -> dates.stream().limit(MAX_OPEN_DATES)).toList(),
+                    origin),
                 "items",
                 items,
                 "legal",
@@ -105,10 +121,23 @@ final class EventListingPage {
     return links.isEmpty() ? "" : "<nav>" + links + "</nav>";
   }
 
-  private static String renderItems(List<PublicEventListing> shows, EventListingTexts showTexts) {
+  /** Groups the dates of each run. One with a name of its own is another event to a buyer. */
+  private static List<List<PublicEventListing>> byProduction(List<PublicEventListing> events) {
+    Map<List<String>, List<PublicEventListing>> productions = new LinkedHashMap<>();
+    for (PublicEventListing event : events) {
+      productions
+          .computeIfAbsent(List.of(RunKeys.of(event.event()), event.name()), _ -> new ArrayList<>())
+          .add(event);
+    }
+    return List.copyOf(productions.values());
+  }
+
+  private static String renderItems(
+      List<List<PublicEventListing>> productions, EventListingTexts showTexts) {
     StringBuilder html = new StringBuilder();
     String month = "";
-    for (PublicEventListing show : shows) {
+    for (List<PublicEventListing> dates : productions) {
+      PublicEventListing show = dates.getFirst();
       Instant starts = show.starts();
       String its = starts == null ? "" : showTexts.formatMonth(starts, show.zone());
       if (html.isEmpty() || !its.equals(month)) {
@@ -117,46 +146,107 @@ final class EventListingPage {
             .append("<ul>\n");
       }
       month = its;
-      html.append(renderItem(show, showTexts));
+      html.append(renderCard(dates, showTexts));
     }
     return html.append(html.isEmpty() ? "" : "</ul>").toString();
   }
 
-  private static String renderItem(PublicEventListing show, EventListingTexts showTexts) {
-    Instant starts = show.starts();
-    String day =
-        starts == null
-            ? ""
-            : "%s<b>%s</b>%s"
-                .formatted(
-                    PageDocument.escape(showTexts.formatDatePart(starts, show.zone(), "EEE")),
-                    showTexts.formatDatePart(starts, show.zone(), "d"),
-                    PageDocument.escape(showTexts.formatTime(starts, show.zone())));
+  private static String renderCard(List<PublicEventListing> dates, EventListingTexts texts) {
+    PublicEventListing show = bestDate(dates);
+    PublicEventListing cheapest =
+        dates.stream()
+            .filter(
+                date ->
+                    date.sale() == show.sale()
+                        && date.currency().equals(show.currency())
+                        && date.minAmount() >= 0)
+            .min(Comparator.comparingLong(PublicEventListing::minAmount))
+            .orElse(show);
     String picture =
         show.picture().isEmpty()
             ? ""
             : "<img src=\"/v1/pictures/%s\" alt=\"\" loading=\"lazy\">"
                 .formatted(PageDocument.escape(show.picture()));
-    String open = show.sale() == PublicEventListing.Sale.ON_SALE ? " class=\"open\"" : "";
     return """
-    <li><a class="show%s" href="%s"><span class="day">%s</span><span class="about"><b>%s</b>%s%s</span>\
-    <span class="sale"><b%s>%s</b> %s</span>%s</a></li>
+    <li class="production"><a class="show" href="%s">%s<span class="about"><span class="when">%s</span><b>%s</b>%s\
+    <span class="sale"><b%s>%s</b> %s</span></span></a>%s</li>
     """
         .formatted(
-            picture.isEmpty() ? "" : " pictured",
             PageDocument.escape(eventPath(show)),
-            day,
+            picture,
+            PageDocument.escape(texts.formatDates(dates)),
             PageDocument.escape(show.name()),
-            optionalSpan(show.subtitle()),
-            optionalSpan(show.place().nameAndTown()),
-            open,
-            PageDocument.escape(showTexts.saleStatus(show)),
-            PageDocument.escape(showTexts.lowestPrice(show)),
-            picture);
+            spans(show, DETAILS.stream().filter(fact -> !varies(dates, fact)).toList()),
+            show.sale() == PublicEventListing.Sale.ON_SALE ? " class=\"open\"" : "",
+            PageDocument.escape(texts.saleStatus(show)),
+            PageDocument.escape(texts.lowestPrice(cheapest)),
+            dates.size() == 1 ? "" : renderDates(dates, show, texts));
   }
 
-  private static String optionalSpan(String text) {
-    return text.isEmpty() ? "" : "<span>" + PageDocument.escape(text) + "</span>";
+  /** The date that a card leads to: the first of those with the best chance of a ticket. */
+  private static PublicEventListing bestDate(List<PublicEventListing> dates) {
+    return Collections.min(
+        dates,
+        Comparator.comparingInt(
+            date ->
+                switch (date.sale()) {
+                  case ON_SALE -> 0;
+                  case ANNOUNCED, NOT_YET, PAUSED -> 1;
+                  case SOLD_OUT -> 2;
+                  case OVER -> 3;
+                  case CALLED_OFF -> 4;
+                }));
+  }
+
+  private static String renderDates(
+      List<PublicEventListing> dates, PublicEventListing card, EventListingTexts texts) {
+    List<Function<PublicEventListing, String>> notes = new ArrayList<>(DETAILS);
+    notes.removeIf(fact -> !varies(dates, fact));
+    String status = texts.saleStatus(card);
+    notes.add(date -> texts.saleStatus(date).equals(status) ? "" : texts.saleStatus(date));
+    if (varies(dates, PublicEventListing::minAmount)) {
+      notes.add(texts::lowestPrice);
+    }
+    List<String> links =
+        dates.stream().map(date -> renderDate(date, spans(date, notes), texts)).toList();
+    int open = Math.min(links.size(), MAX_OPEN_DATES);
+    String first = "<ul class=\"dates\">" + String.join("", links.subList(0, open)) + "</ul>";
+    return open == links.size()
+        ? first
+        : "%s<details><summary>%s (%s)</summary><ul class=\"dates\">%s</ul></details>"
+            .formatted(
+                first,
+                PageDocument.escape(texts.text("shows.moreDates")),
+                links.size() - open,
+                String.join("", links.subList(open, links.size())));
+  }
+
+  private static String renderDate(PublicEventListing date, String notes, EventListingTexts texts) {
+    Instant starts = date.starts();
+    return "<li><a%s href=\"%s\"><b>%s</b> %s %s</a></li>"
+        .formatted(
+            date.sale() == PublicEventListing.Sale.ON_SALE ? "" : " class=\"unavailable\"",
+            PageDocument.escape(eventPath(date)),
+            PageDocument.escape(
+                starts == null
+                    ? date.name()
+                    : texts.formatDate(starts.atZone(date.zone()), "MMMEd")),
+            starts == null ? "" : PageDocument.escape(texts.formatTime(starts, date.zone())),
+            notes);
+  }
+
+  private static boolean varies(
+      List<PublicEventListing> dates, Function<PublicEventListing, ?> fact) {
+    return dates.stream().map(fact).distinct().count() > 1;
+  }
+
+  private static String spans(
+      PublicEventListing date, List<Function<PublicEventListing, String>> facts) {
+    return facts.stream()
+        .map(fact -> fact.apply(date))
+        .filter(text -> !text.isEmpty())
+        .map(text -> "<span>" + PageDocument.escape(text) + "</span>")
+        .collect(Collectors.joining());
   }
 
   /** The path of an event's page. Event keys need no escaping. */

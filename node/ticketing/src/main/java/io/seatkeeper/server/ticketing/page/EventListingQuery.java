@@ -52,7 +52,7 @@ record EventListingQuery(String search, int page) {
     return Math.max(1, Math.ceilDiv(events, PAGE_SIZE));
   }
 
-  List<PublicEventListing> pageOf(List<PublicEventListing> events) {
+  <T> List<T> pageOf(List<T> events) {
     return events.subList((page - 1) * PAGE_SIZE, Math.min(events.size(), page * PAGE_SIZE));
   }
 

@@ -4,10 +4,13 @@ import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.Currency;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The texts of an event's listing in one language. */
 final class EventListingTexts {
@@ -25,15 +28,31 @@ final class EventListingTexts {
     return texts.text(language, name);
   }
 
-  /** A part of a date, such as {@code MMMM} for the month, as the language writes it. */
-  String formatDatePart(Instant time, ZoneId zone, String pattern) {
-    return DateTimeFormatter.ofPattern(pattern, locale).format(time.atZone(zone));
+  /** The parts of a date that a skeleton such as {@code yMMMd} names, in the language's order. */
+  String formatDate(ZonedDateTime time, String skeleton) {
+    return DateTimeFormatter.ofLocalizedPattern(skeleton).withLocale(locale).format(time);
+  }
+
+  /** The day and time of one date, or the first and last day of several. */
+  String formatDates(List<PublicEventListing> dates) {
+    List<ZonedDateTime> starts =
+        dates.stream()
+            .flatMap(date -> Stream.ofNullable(date.starts()).map(time -> time.atZone(date.zone())))
+            .toList();
+    if (starts.isEmpty()) {
+      return "";
+    }
+    ZonedDateTime first = starts.getFirst();
+    ZonedDateTime last = starts.getLast();
+    if (!first.toLocalDate().equals(last.toLocalDate())) {
+      return formatDate(first, "MMMd") + " – " + formatDate(last, "yMMMd");
+    }
+    String day = formatDate(first, "MMMEd");
+    return starts.size() == 1 ? day + " · " + formatTime(first.toInstant(), first.getZone()) : day;
   }
 
   String formatMonth(Instant time, ZoneId zone) {
-    return DateTimeFormatter.ofLocalizedPattern("yMMMM")
-        .withLocale(locale)
-        .format(time.atZone(zone));
+    return formatDate(time.atZone(zone), "yMMMM");
   }
 
   /** A whole date with its weekday. */

@@ -10,8 +10,6 @@ import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.core.command.Prices.TicketType;
-import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
@@ -43,6 +41,7 @@ import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
+import io.seatkeeper.server.ticketing.run.RunKeys;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -52,7 +51,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,9 +62,6 @@ public final class EventCopier {
       DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT);
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT);
-
-  /** The suffix that a copy adds to the original's key, after a dash or dot. */
-  private static final String DATE = "\\d{4}-\\d{2}-\\d{2}(-\\d{4})?";
 
   /** The maximum number of steps per date: enough for two million modified objects. */
   private static final int MAX_STEPS_PER_DATE = 20_000;
@@ -124,36 +119,9 @@ public final class EventCopier {
           objectUpdates(event));
     }
 
-    Original withShiftedTiers(UnaryOperator<@Nullable String> moved) {
-      List<TicketType> types =
-          prices.ticketTypes().stream()
-              .map(
-                  type ->
-                      new TicketType(
-                          type.key(),
-                          type.name(),
-                          new Tier(
-                              type.tier().quantity(),
-                              shiftTime(type.tier().fromWallMillis(), moved),
-                              shiftTime(type.tier().untilWallMillis(), moved),
-                              type.tier().after())))
-              .toList();
+    Original withPrices(Prices other) {
       return new Original(
-          workspace,
-          key,
-          name,
-          chart,
-          chartVersion,
-          settings,
-          prices.withTicketTypes(types),
-          sale,
-          updates);
-    }
-
-    private static long shiftTime(long wallMillis, UnaryOperator<@Nullable String> moved) {
-      String time =
-          wallMillis == 0 ? null : moved.apply(Instant.ofEpochMilli(wallMillis).toString());
-      return time == null ? 0 : Instant.parse(time).toEpochMilli();
+          workspace, key, name, chart, chartVersion, settings, other, sale, updates);
     }
 
     /** Copies do not inherit a sale that was paused or closed. */
@@ -202,8 +170,8 @@ public final class EventCopier {
     String base =
         Boolean.TRUE.equals(wanted.sameGroup())
             ? keyPrefixInGroup(event.key())
-            : event.key().replaceFirst("-" + DATE + "$", "") + "-";
-    Map<String, Instant> dates = datesByKey(wanted.dates(), base, parser.zone());
+            : event.key().replaceFirst("-" + RunKeys.DATE + "$", "") + "-";
+    Map<String, Instant> dates = datesByKey(event.workspace(), wanted.dates(), base, parser.zone());
     List<CopiedEvent> copies = new ArrayList<>();
     for (Map.Entry<String, Instant> date : dates.entrySet()) {
       int firstStep = copies.size() * MAX_STEPS_PER_DATE;
@@ -213,7 +181,7 @@ public final class EventCopier {
       int number =
           createCopy(
               steps,
-              original.withShiftedTiers(time -> parser.shiftToStart(time, date.getValue())),
+              original.withPrices(parser.shiftTiers(original.prices, date.getValue())),
               date.getKey(),
               coded,
               sameSale && original.isSelling());
@@ -246,20 +214,16 @@ public final class EventCopier {
     return number;
   }
 
-  /** Returns the key without date suffixes, which all dates of a run share. */
-  static String keyWithoutDate(String key) {
-    return key.replaceFirst("([.-]" + DATE + ")+$", "");
-  }
-
   /** The key prefix for additional dates in the event's placement group. */
   private static String keyPrefixInGroup(String key) {
     String group = EventDirectory.groupOf(key);
-    String run = keyWithoutDate(key);
+    String run = RunKeys.of(key);
     return run.length() > group.length() ? run + "-" : group + ".";
   }
 
   /** Maps the new events' keys to their start times. A second key for a day includes the time. */
-  private static Map<String, Instant> datesByKey(List<CopyDate> dates, String base, ZoneId zone) {
+  private Map<String, Instant> datesByKey(
+      String workspace, List<CopyDate> dates, String base, ZoneId zone) {
     Map<String, Instant> keys = new LinkedHashMap<>();
     for (int at = 0; at < dates.size(); at++) {
       CopyDate date = dates.get(at);
@@ -268,7 +232,8 @@ public final class EventCopier {
               SaleScheduleBuilder.parseMillis(date.startsAt(), "/dates/" + at + "/startsAt"));
       String day = base + DAY.format(starts.atZone(zone));
       String key = date.key() != null ? date.key() : day;
-      if (date.key() == null && keys.containsKey(day)) {
+      if (date.key() == null
+          && (keys.containsKey(day) || startsAtAnotherTime(workspace, day, starts))) {
         key = base + MINUTE.format(starts.atZone(zone));
       }
       if (keys.putIfAbsent(key, starts) != null) {
@@ -276,6 +241,11 @@ public final class EventCopier {
       }
     }
     return keys;
+  }
+
+  private boolean startsAtAnotherTime(String workspace, String key, Instant starts) {
+    Instant existing = ShowTimeParser.of(eventDetails.get(workspace, key).record()).starts();
+    return existing != null && !existing.equals(starts);
   }
 
   /** Submits the commands that create one event, each with its own idempotency key. */

@@ -8,26 +8,34 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
 import io.seatkeeper.server.api.inventory.index.DocumentProjection;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.readmodel.Database;
 import io.seatkeeper.server.readmodel.Mirror;
 import io.seatkeeper.server.readmodel.ReadModel;
 import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.text.SearchText;
+import io.seatkeeper.server.ticketing.run.RunKeys;
+import java.math.BigInteger;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Lists and searches a workspace's events by key and by date. Not for event loops. */
-final class EventIndex implements Mirror {
+public final class EventIndex implements Mirror {
   /** The start of an event without a date, which sorts after all others. */
   static final long UNDATED = Long.MAX_VALUE;
 
@@ -42,9 +50,10 @@ final class EventIndex implements Mirror {
       """
       CREATE TABLE events (
         shard TEXT, number INTEGER, workspace TEXT, key TEXT, name TEXT,
-        plain TEXT, shortened TEXT, starts_at INTEGER, PRIMARY KEY (shard, number));
+        plain TEXT, shortened TEXT, starts_at INTEGER, run TEXT, PRIMARY KEY (shard, number));
       CREATE INDEX by_key ON events (workspace, key);
       CREATE INDEX by_start ON events (workspace, starts_at, key);
+      CREATE INDEX by_run ON events (workspace, run, starts_at, key);
       CREATE TRIGGER dated AFTER INSERT ON dates BEGIN
         UPDATE events SET starts_at = new.starts_at WHERE workspace = new.workspace AND key = new.key;
       END;
@@ -63,12 +72,45 @@ final class EventIndex implements Mirror {
       WHERE workspace = ? AND (starts_at, key) %1$s (?, ?) ORDER BY starts_at %2$s, key %2$s
       """;
 
+  /** Selects each run's first date after a border, or its last date if that is before it. */
+  private static final String RUNS =
+      """
+      SELECT DISTINCT starts_at, key FROM events AS listed INDEXED BY by_start
+      WHERE workspace = ?1 AND (starts_at, key) %1$s (?2, ?3) AND key = (
+        SELECT key FROM events INDEXED BY by_run
+        WHERE workspace = ?1 AND run = listed.run AND starts_at >= ?4
+        ORDER BY starts_at %2$s, key %2$s LIMIT 1)
+      ORDER BY starts_at %2$s, key %2$s LIMIT ?5
+      """;
+
   private final ShardRouter shards;
   private final Database database;
   private final Map<Shard, Cursor> cursors = new HashMap<>();
 
   /** An event's place in the list by date. */
-  record Position(long startsAtMillis, String key) implements Comparable<Position> {
+  public record Position(long startsAtMillis, String key) implements Comparable<Position> {
+    /** The order of cursors. */
+    public static final Comparator<String> BY_DATE =
+        Comparator.comparing(cursor -> Objects.requireNonNull(parseCursor(cursor)));
+
+    private static final Pattern CURSOR = Pattern.compile("(-?\\d{1,19})/(.+)");
+
+    public static @Nullable Position parseCursor(@Nullable String cursor) {
+      if (cursor == null) {
+        return null;
+      }
+      Matcher parts = CURSOR.matcher(cursor);
+      if (!parts.matches() || new BigInteger(parts.group(1)).bitLength() >= Long.SIZE) {
+        throw Problems.invalidQuery(
+            Route.AFTER, "Invalid cursor. Send the value of next from the previous page.");
+      }
+      return new Position(Long.parseLong(parts.group(1)), parts.group(2));
+    }
+
+    public String toCursor() {
+      return startsAtMillis + "/" + key;
+    }
+
     @Override
     public int compareTo(Position other) {
       int byStart = Long.compare(startsAtMillis, other.startsAtMillis);
@@ -128,9 +170,7 @@ final class EventIndex implements Mirror {
   record Search(String workspace, boolean past, String text, @Nullable Position after) {}
 
   List<Position> find(Search search, Instant now, int limit) {
-    Position border = new Position(now.minus(CURRENT).toEpochMilli(), "");
-    Position after = search.after;
-    Position from = after != null && (after.compareTo(border) < 0) == search.past ? after : border;
+    Position from = startOfPage(search.past, search.after, now);
     List<SearchText> words = SearchText.words(search.text);
     return database.query(
         sql -> {
@@ -149,6 +189,37 @@ final class EventIndex implements Mirror {
               from.key);
           return List.copyOf(found);
         });
+  }
+
+  /** Returns one date of each run. A run is past once all its dates are. */
+  public List<Position> findRuns(
+      String workspace, boolean past, @Nullable Position after, Instant now, int limit) {
+    Position from = startOfPage(past, after, now);
+    return database.query(
+        sql ->
+            sql.list(
+                past ? RUNS.formatted("<", "DESC") : RUNS.formatted(">", "ASC"),
+                row -> new Position(row.getLong(1), row.getString(2)),
+                workspace,
+                from.startsAtMillis,
+                from.key,
+                past ? Long.MIN_VALUE : now.minus(CURRENT).toEpochMilli(),
+                limit));
+  }
+
+  public List<String> keysOfRun(String workspace, String run) {
+    return database.query(
+        sql ->
+            sql.list(
+                "SELECT DISTINCT key FROM events INDEXED BY by_run WHERE workspace = ? AND run = ?",
+                row -> row.getString(1),
+                workspace,
+                run));
+  }
+
+  private static Position startOfPage(boolean past, @Nullable Position after, Instant now) {
+    Position border = new Position(now.minus(CURRENT).toEpochMilli(), "");
+    return after != null && (after.compareTo(border) < 0) == past ? after : border;
   }
 
   @Override
@@ -204,7 +275,7 @@ final class EventIndex implements Mirror {
       sql.update(
           """
           INSERT INTO events VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7,
-            ifnull((SELECT starts_at FROM dates WHERE workspace = ?3 AND key = ?4), ?8))
+            ifnull((SELECT starts_at FROM dates WHERE workspace = ?3 AND key = ?4), ?8), ?9)
           """,
           shard.name(),
           number,
@@ -213,7 +284,8 @@ final class EventIndex implements Mirror {
           row.name,
           text.plain(),
           text.shortened(),
-          UNDATED);
+          UNDATED,
+          RunKeys.of(row.key));
     }
   }
 }

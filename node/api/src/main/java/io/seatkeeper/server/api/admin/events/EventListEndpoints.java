@@ -21,14 +21,11 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
-import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +35,6 @@ final class EventListEndpoints {
   private static final int DEFAULT_PAGE_SIZE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
   private static final int MAX_TEXT = 200;
-  private static final Pattern CURSOR = Pattern.compile("(-?\\d{1,19})/(.+)");
-
-  private static final Comparator<String> BY_DATE =
-      Comparator.comparing(cursor -> Objects.requireNonNull(parseCursor(cursor)));
 
   private final EventIndex index;
   private final EventEndpoints events;
@@ -63,14 +56,14 @@ final class EventListEndpoints {
             .returning(200, Events.class)
             .handle(exchange -> ApiResponse.json(200, listByKey(exchange))),
         Route.read("/v1/upcoming-events", WORKSPACE, SECRET)
-            .routedTo(merging(EventListEndpoints::cursorOf, BY_DATE))
+            .routedTo(merging(EventListEndpoints::cursorOf, Position.BY_DATE))
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
             .returning(200, Events.class)
             .handle(exchange -> ApiResponse.json(200, listByDate(exchange, false))),
         Route.read("/v1/past-events", WORKSPACE, SECRET)
-            .routedTo(merging(EventListEndpoints::cursorOf, BY_DATE.reversed()))
+            .routedTo(merging(EventListEndpoints::cursorOf, Position.BY_DATE.reversed()))
             .allowing(READER, DOOR, BOX_OFFICE)
             .query("search", "after")
             .integerQuery("limit")
@@ -106,29 +99,17 @@ final class EventListEndpoints {
             exchange.credential().workspace(),
             past,
             text,
-            parseCursor(exchange.query(Route.AFTER)));
+            Position.parseCursor(exchange.query(Route.AFTER)));
     List<Position> found = index.find(search, time.instant(), limit + 1);
     Position last = found.size() > limit ? found.get(limit - 1) : null;
     return toPage(
         exchange,
         found.stream().limit(limit).map(Position::key),
-        last == null ? null : cursorOf(last.startsAtMillis(), last.key()));
+        last == null ? null : last.toCursor());
   }
 
   private static int parseLimit(Exchange exchange) {
     return (int) exchange.query("limit", 1, MAX_PAGE_SIZE, DEFAULT_PAGE_SIZE);
-  }
-
-  private static @Nullable Position parseCursor(@Nullable String cursor) {
-    if (cursor == null) {
-      return null;
-    }
-    Matcher parts = CURSOR.matcher(cursor);
-    if (!parts.matches() || new BigInteger(parts.group(1)).bitLength() >= Long.SIZE) {
-      throw Problems.invalidQuery(
-          Route.AFTER, "Invalid cursor. Send the value of next from the previous page.");
-    }
-    return new Position(Long.parseLong(parts.group(1)), parts.group(2));
   }
 
   private Events toPage(Exchange exchange, Stream<String> keys, @Nullable String next) {
@@ -137,15 +118,12 @@ final class EventListEndpoints {
     return new Events(items, next);
   }
 
-  private static String cursorOf(long startsAtMillis, String key) {
-    return startsAtMillis + "/" + key;
-  }
-
   private static String cursorOf(Event event) {
     String startsAt = event.startsAt();
-    return cursorOf(
-        startsAt == null ? EventIndex.UNDATED : Instant.parse(startsAt).toEpochMilli(),
-        event.key());
+    return new Position(
+            startsAt == null ? EventIndex.UNDATED : Instant.parse(startsAt).toEpochMilli(),
+            event.key())
+        .toCursor();
   }
 
   private static CellRouting merging(Function<Event, String> cursor, Comparator<String> order) {
@@ -159,7 +137,7 @@ final class EventListEndpoints {
             exchange,
             responses.ignoring(ProblemCode.CELL_UNAVAILABLE),
             EventListEndpoints::cursorOf,
-            isPast(exchange) ? BY_DATE.reversed() : BY_DATE),
+            isPast(exchange) ? Position.BY_DATE.reversed() : Position.BY_DATE),
         responses.unreachableCells());
   }
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Summing takes longer the more orders there are, so it is repeated only after {@value #REST}
  * times its last duration. Safe for concurrent use.
  */
-final class EventRevenue {
+public final class EventRevenue {
   private static final int REST = 50;
 
   private final TimeSource time;
@@ -69,6 +69,13 @@ final class EventRevenue {
 
   private CachedTotals sumOrders(Shard shard, int event) {
     long begun = time.nanos();
+    Map<String, EventRevenueView> byCurrency = sumByCurrency(shard, event);
+    long ended = time.nanos();
+    return new CachedTotals(ended + REST * (ended - begun), byCurrency);
+  }
+
+  /** Reads all of an event's orders, so cache the result. */
+  public static Map<String, EventRevenueView> sumByCurrency(Shard shard, int event) {
     Map<String, EventRevenueView> byCurrency = new TreeMap<>();
     for (OrderView order : shard.read(view -> view.orders(event))) {
       if (!order.currency().isEmpty()) {
@@ -77,8 +84,7 @@ final class EventRevenue {
       }
     }
     byCurrency.values().removeIf(EventRevenueView.NONE::equals);
-    long ended = time.nanos();
-    return new CachedTotals(ended + REST * (ended - begun), byCurrency);
+    return byCurrency;
   }
 
   private static Money toMoney(String currency, EventRevenueView money) {

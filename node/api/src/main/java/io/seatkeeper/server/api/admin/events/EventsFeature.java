@@ -30,6 +30,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfB
 /** The routes for events as a whole, including the data that other features attach to them. */
 public final class EventsFeature extends ApiFeature {
   private final EventCopier copier;
+  private final EventIndex index;
   private final DeletedEventDocuments deletedDocuments;
 
   public EventsFeature(
@@ -74,12 +75,8 @@ public final class EventsFeature extends ApiFeature {
             chartUpdater,
             homeAssigner);
     addRoutes(endpoints.routes());
-    addRoutes(
-        new EventListEndpoints(
-                new EventIndex(context.shards(), context.readModel(), eventDetails),
-                endpoints,
-                context.time())
-            .routes());
+    index = new EventIndex(shards, context.readModel(), eventDetails);
+    addRoutes(new EventListEndpoints(index, endpoints, context.time()).routes());
     addRoutes(
         new DeletionEndpoints(
                 shards, events, dispatcher, eventDetails, deletedDocuments, context.time())
@@ -126,5 +123,9 @@ public final class EventsFeature extends ApiFeature {
 
   public DeletedEventDocuments deletedDocuments() {
     return deletedDocuments;
+  }
+
+  public EventIndex index() {
+    return index;
   }
 }

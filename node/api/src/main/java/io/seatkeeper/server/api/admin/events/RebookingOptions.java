@@ -27,6 +27,7 @@ import io.seatkeeper.server.api.shop.tickets.ScannerTokenExpiry;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.ticketing.run.RunKeys;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -113,14 +114,11 @@ public final class RebookingOptions {
 
   /** The events of the same group, and the other dates of the same run. */
   private static List<Candidate> findCandidates(ShardView view, EventMetadata event) {
-    String run = EventCopier.keyWithoutDate(event.key());
+    String run = RunKeys.of(event.key());
     return view.indexes().eventsWithPrefix(EventDirectory.groupOf(run)).stream()
         .filter(other -> other.workspace().equals(event.workspace()))
         .filter(other -> !other.key().equals(event.key()))
-        .filter(
-            other ->
-                other.group().equals(event.group())
-                    || EventCopier.keyWithoutDate(other.key()).equals(run))
+        .filter(other -> other.group().equals(event.group()) || RunKeys.of(other.key()).equals(run))
         .map(other -> Candidate.of(other, view.group(other.group()).state() == GroupState.ACTIVE))
         .toList();
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.inventory.shows;
 
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.problem.Problems;
@@ -61,6 +62,27 @@ public record ShowTimeParser(
   public @Nullable String shiftToStart(@Nullable String time, Instant to) {
     String moved = time == null ? null : shiftTime(Instant.parse(time), to);
     return moved == null ? time : moved;
+  }
+
+  /** Shifts the tiers' times to a new start; unchanged if this event has no start. */
+  public Prices shiftTiers(Prices prices, Instant to) {
+    return prices.withTicketTypes(
+        prices.ticketTypes().stream()
+            .map(type -> new Prices.TicketType(type.key(), type.name(), shiftTier(type.tier(), to)))
+            .toList());
+  }
+
+  private Prices.Tier shiftTier(Prices.Tier tier, Instant to) {
+    return new Prices.Tier(
+        tier.quantity(),
+        shiftMillis(tier.fromWallMillis(), to),
+        shiftMillis(tier.untilWallMillis(), to),
+        tier.after());
+  }
+
+  private long shiftMillis(long wallMillis, Instant to) {
+    String moved = wallMillis == 0 ? null : shiftTime(Instant.ofEpochMilli(wallMillis), to);
+    return moved == null ? wallMillis : Instant.parse(moved).toEpochMilli();
   }
 
   private @Nullable String shiftTime(@Nullable Instant time, Instant to) {

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Endpoints for an event's checkout settings, which anyone can read. */
-final class CheckoutEndpoints {
+public final class CheckoutEndpoints {
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]+");
 
   private final Shard catalogue;
@@ -53,7 +53,8 @@ final class CheckoutEndpoints {
         .routes("/v1/events/{event}/checkout", RouteAccess.OPEN, CheckoutSettings.class);
   }
 
-  private CheckoutSettings validateSettings(EventMetadata event, CheckoutSettings wanted) {
+  /** Returns the settings to store. */
+  public CheckoutSettings validateSettings(EventMetadata event, CheckoutSettings wanted) {
     // Older nodes would ignore these rules, and drop the answers when they update a buyer.
     CommandVersionGuard.requireFeature(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {

@@ -16,6 +16,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 /** The checkout's settings and rules, marketing consents, and the attendee export. */
 public final class CheckoutFeature extends ApiFeature {
   private final CheckoutForm checkoutForm;
+  private final CheckoutEndpoints endpoints;
   private final CheckoutGuard checkoutGuard;
   private final MarketingConsents consents;
 
@@ -43,10 +44,10 @@ public final class CheckoutFeature extends ApiFeature {
             retention,
             profiles,
             texts);
-    addRoutes(
+    endpoints =
         new CheckoutEndpoints(
-                context.catalogue(), context.events(), context.time(), checkoutSettings)
-            .routes());
+            context.catalogue(), context.events(), context.time(), checkoutSettings);
+    addRoutes(endpoints.routes());
     addRoutes(new ConsentEndpoints(consents, exportsOf(context)).routes());
     addRoutes(
         new AttendeeEndpoints(
@@ -75,5 +76,9 @@ public final class CheckoutFeature extends ApiFeature {
 
   public MarketingConsents consents() {
     return consents;
+  }
+
+  public CheckoutEndpoints endpoints() {
+    return endpoints;
   }
 }

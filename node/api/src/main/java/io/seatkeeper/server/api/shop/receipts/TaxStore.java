@@ -17,6 +17,7 @@ import io.seatkeeper.server.ticketing.receipt.TaxHistory;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the tax rates of events. Rates are append-only, so each order keeps the rates that applied
@@ -55,12 +56,18 @@ public final class TaxStore {
     return documents.get(workspace, Integer.toString(event)).record();
   }
 
+  /** The taxes of future orders; null if none were ever set. */
+  public @Nullable Taxes currentTaxes(EventMetadata event) {
+    TaxVersion latest = historyOf(event.workspace(), event.number()).latest();
+    return latest == null ? null : latest.taxes();
+  }
+
   /**
    * Sets the taxes for future orders.
    *
    * @throws io.seatkeeper.server.problem.ProblemException if it is rejected
    */
-  void setTaxes(EventMetadata event, Taxes taxes) throws InterruptedException {
+  public void setTaxes(EventMetadata event, Taxes taxes) throws InterruptedException {
     setTaxes(
         event.workspace(),
         event.number(),

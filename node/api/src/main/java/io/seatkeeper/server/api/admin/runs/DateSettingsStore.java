@@ -1,0 +1,136 @@
+package io.seatkeeper.server.api.admin.runs;
+
+import io.seatkeeper.core.command.Command.UpdateEvent;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SettingsChange;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.prices.PriceEndpoints;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.shop.checkout.CheckoutEndpoints;
+import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Ways;
+import io.seatkeeper.server.api.shop.receipts.TaxStore;
+import io.seatkeeper.server.problem.Problems;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+
+/** Reads and writes a date's settings, with the validation of their own endpoints. */
+final class DateSettingsStore {
+  private final CommandDispatcher dispatcher;
+  private final DocumentStore<Show> details;
+  private final DocumentStore<CheckoutSettings> checkoutSettings;
+  private final DocumentStore<Ways> paymentMethods;
+  private final PromoCodeStore codes;
+  private final PriceEndpoints prices;
+  private final TaxStore taxes;
+  private final CheckoutEndpoints checkout;
+  private final TimeSource time;
+
+  DateSettingsStore(
+      CommandDispatcher dispatcher,
+      DocumentStore<Show> details,
+      DocumentStore<CheckoutSettings> checkoutSettings,
+      DocumentStore<Ways> paymentMethods,
+      PromoCodeStore codes,
+      PriceEndpoints prices,
+      TaxStore taxes,
+      CheckoutEndpoints checkout,
+      TimeSource time) {
+    this.dispatcher = dispatcher;
+    this.details = details;
+    this.checkoutSettings = checkoutSettings;
+    this.paymentMethods = paymentMethods;
+    this.codes = codes;
+    this.prices = prices;
+    this.taxes = taxes;
+    this.checkout = checkout;
+    this.time = time;
+  }
+
+  DateSettings read(EventMetadata event) {
+    String workspace = event.workspace();
+    return new DateSettings(
+        event.read((_, seen) -> seen.name()),
+        details.get(workspace, event.key()).record(),
+        event.read((_, seen) -> seen.prices()),
+        codes.get(event).hidden(),
+        taxes.currentTaxes(event),
+        paymentMethods.get(workspace, event.key()).record(),
+        checkoutSettings.get(workspace, event.key()).record());
+  }
+
+  /**
+   * Gives a date some settings of another. It writes only what differs, so it is safe to repeat.
+   *
+   * @param changed receives each setting once it is stored
+   */
+  void apply(
+      DateSettings source, EventMetadata event, Set<RunSetting> settings, Set<RunSetting> changed)
+      throws InterruptedException {
+    DateSettings current = read(event);
+    DateSettings wanted = source.adaptedTo(current);
+    Set<RunSetting> differing = wanted.differencesFrom(current);
+    differing.retainAll(settings);
+    if (wanted.taxes() == null) {
+      // Taxes cannot be removed.
+      differing.remove(RunSetting.TAXES);
+    }
+    // Prices are validated as they are written, which is first. So an invalid date stays as it is.
+    if (differing.contains(RunSetting.CHECKOUT)) {
+      var _ = checkout.validateSettings(event, wanted.checkout());
+    }
+    if (differing.contains(RunSetting.TIMES)) {
+      validateTimes(current.show(), wanted.show());
+    }
+    for (RunSetting setting : differing) {
+      write(event, wanted, setting);
+      changed.add(setting);
+    }
+  }
+
+  private void validateTimes(Show current, Show wanted) {
+    Instant saleEnds = ShowTimeParser.of(wanted).saleEnds();
+    if (saleEnds != null
+        && saleEnds.isBefore(time.instant())
+        && !saleEnds.equals(ShowTimeParser.of(current).saleEnds())) {
+      throw Problems.invalidValue(
+          "/settings",
+          "The end of sales would be in the past, which closes this date's sale permanently. Change"
+              + " its times separately.");
+    }
+  }
+
+  private void write(EventMetadata event, DateSettings wanted, RunSetting setting)
+      throws InterruptedException {
+    String workspace = event.workspace();
+    switch (setting) {
+      case PRICES -> prices.setPrices(event, wanted.prices(), wanted.hiddenTypes());
+      case TAXES -> taxes.setTaxes(event, Objects.requireNonNull(wanted.taxes()));
+      case PAYMENT_METHODS ->
+          paymentMethods.update(workspace, event.key(), _ -> wanted.paymentMethods());
+      case CHECKOUT -> checkoutSettings.update(workspace, event.key(), _ -> wanted.checkout());
+      case NAME ->
+          dispatcher.submit(
+              event,
+              found ->
+                  Request.unkeyed(
+                      new UpdateEvent(found.number(), wanted.name(), SettingsChange.NONE)));
+      case SUBTITLE, DESCRIPTION, POSTER, VENUE, TIMES, ORGANISER, AGE_LIMIT, ACCESS, LISTING ->
+          details.update(
+              workspace,
+              event.key(),
+              stored -> {
+                Show merged = DateSettings.merge(stored, wanted.show(), Set.of(setting));
+                // Somebody may have moved the start meanwhile.
+                var _ = ShowTimeParser.of(merged);
+                return merged;
+              });
+    }
+  }
+}

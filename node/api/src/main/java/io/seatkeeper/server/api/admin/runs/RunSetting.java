@@ -1,0 +1,33 @@
+package io.seatkeeper.server.api.admin.runs;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** The settings that the dates of a run can take from each other. */
+enum RunSetting {
+  PRICES,
+  TAXES,
+  PAYMENT_METHODS,
+  CHECKOUT,
+  NAME,
+  SUBTITLE,
+  DESCRIPTION,
+  POSTER,
+  VENUE,
+  TIMES,
+  ORGANISER,
+  AGE_LIMIT,
+  ACCESS,
+  LISTING;
+
+  static RunSetting parse(String apiName) {
+    return valueOf(apiName.toUpperCase(Locale.ROOT).replace('-', '_'));
+  }
+
+  static List<String> apiNames(Set<RunSetting> settings) {
+    return settings.stream()
+        .map(setting -> setting.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .toList();
+  }
+}
