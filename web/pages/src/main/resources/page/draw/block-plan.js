@@ -32,6 +32,7 @@ export { chairsOf, tableOf } from './table-plan.js';
  * @property {number} wheelchairs places for them, at the ends of a row
  * @property {number} wheelchairRow that row, from the front
  * @property {Exception[]} exceptions
+ * @property {boolean} [mirrored] whether left and right are swapped in all of the above
  */
 
 /**
@@ -70,6 +71,8 @@ export const FIRST_PLAN = Object.freeze({
 export const MOST_ROWS = 200;
 export const MOST_SEATS = 500;
 export const MOST_WHEELCHAIRS = 50;
+/** The largest curve that the editor offers, in degrees. */
+export const MAX_CURVE = 180;
 /** No row comes nearer to itself than this. */
 const WIDEST_DEGREES = 330;
 
@@ -119,8 +122,24 @@ export function rowsOf(some = {}) {
   return names.map((name, at) => {
     const { name: own = name, shown, ...each } = exceptionOf(plan, at + 1);
     const seats = seatsOf(plan, at, offsets[at], radius).map((seat) => ({ ...each, ...seat }));
-    return { name: own, ...(shown ? { shown } : {}), seats };
+    return { name: own, ...(shown ? { shown } : {}), seats: plan.mirrored ? mirroredSeats(seats) : seats };
   });
+}
+
+/** @template {{x: number}} S @param {S[]} seats */
+export const mirroredSeats = (seats) => seats.map((seat) => ({ ...seat, x: -seat.x || 0 }));
+
+/** @type {WeakMap<object, boolean>} */
+const asPlanned = new WeakMap();
+
+/** Whether no seat was edited individually. @param {Partial<BlockPlan>} plan @param {import('./house-model.js').Row[]} rows */
+export function isAsPlanned(plan, rows) {
+  let same = asPlanned.get(rows);
+  if (same === undefined) {
+    same = JSON.stringify(rowsOf(plan)) === JSON.stringify(rows);
+    asPlanned.set(rows, same);
+  }
+  return same;
 }
 
 /**

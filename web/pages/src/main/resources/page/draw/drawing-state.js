@@ -1,8 +1,8 @@
 // @ts-check
 import { addCopies, excerptOf, keepCopied, lastCopied, withCategoriesOf } from './house-copies.js';
 import { hasCorners, moveCorners, partsOf, removeCorners } from './house-corners.js';
-import { changeThings, group, groupOf, moved, painted, pivotOf, remove, turned, withThings } from './house-edits.js';
-import { onFloor } from './house-figure.js';
+import { changeThings, group, groupOf, mirrored, moved, painted, pivotOf, remove, turned, withThings } from './house-edits.js';
+import { boxAround, onFloor } from './house-figure.js';
 import { HouseHistory } from './house-history.js';
 import { changeSeats, moveSeats, removeSeats } from './house-seats.js';
 
@@ -10,8 +10,6 @@ import { changeSeats, moveSeats, removeSeats } from './house-seats.js';
 /** @typedef {import('./house-model.js').Thing} Thing */
 /** @typedef {import('./house-faults.js').Fault} Fault */
 /** @typedef {'choose' | 'block' | 'round' | 'long' | 'booth' | 'area' | 'stage' | 'wall' | 'text' | 'best' | 'measure' | 'picture'} Tool */
-
-const COPY_ASIDE = 50;
 
 /**
  * What somebody is drawing: the house with its past, what is chosen, and what the next click does. It tells `change`
@@ -35,8 +33,6 @@ export class DrawingState extends EventTarget {
     this.faults = [];
     /** What was copied here last. @type {House | null} */
     this.copied = null;
-    /** What was pasted last, and how often: each copy stands beside the one before. */
-    this.pasted = { text: '', times: 0 };
   }
 
   get house() {
@@ -234,6 +230,13 @@ export class DrawingState extends EventTarget {
     this.change(turned(degrees, pivotOf(this.chosenThings)), what);
   }
 
+  mirror() {
+    const box = boxAround(this.chosenThings);
+    if (box) {
+      this.change(mirrored((box.left + box.right) / 2));
+    }
+  }
+
   remove() {
     const { seats } = this;
     if (this.openedThing && seats.size > 0) {
@@ -257,29 +260,26 @@ export class DrawingState extends EventTarget {
     }
   }
 
-  /** Adds what was copied last, in this house or another one. It tells `paste`. */
+  /** Adds what was copied last, in this house or another one. */
   async paste() {
     const excerpt = await lastCopied() ?? this.copied;
     if (excerpt) {
-      const [{ things }] = excerpt.floors;
-      const text = things.map(({ id, x, y }) => `${id} ${x} ${y}`).join();
-      this.pasted = { text, times: this.pasted.text === text ? this.pasted.times + 1 : 1 };
-      this.addCopies(withCategoriesOf(this.house, excerpt), things, excerpt.table?.groups, this.pasted.times * COPY_ASIDE);
-      this.tell('paste');
+      this.addCopies(withCategoriesOf(this.house, excerpt), excerpt.floors[0].things, excerpt.table?.groups);
     }
   }
 
   duplicate() {
-    this.addCopies(this.house, this.chosenThings, this.house.table?.groups, COPY_ASIDE);
+    this.addCopies(this.house, this.chosenThings, this.house.table?.groups);
   }
 
-  /** @param {House} to @param {Thing[]} things @param {string[][]} [groups] @param {number} aside */
-  addCopies(to, things, groups = [], aside = 0) {
+  /** Fires `paste`. @param {House} to @param {Thing[]} things @param {string[][]} [groups] */
+  addCopies(to, things, groups = []) {
     if (things.length > 0) {
-      const { house, ids } = addCopies(to, this.floor, things, groups, aside);
+      const { house, ids } = addCopies(to, this.floor, things, groups);
       this.opened = '';
       this.edit(house);
       this.choose(ids);
+      this.tell('paste');
     }
   }
 

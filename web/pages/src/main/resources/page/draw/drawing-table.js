@@ -2,6 +2,7 @@
 import { css, html, nothing } from 'lit';
 import './category-panel.js';
 import './corner-panel.js';
+import './editor-event.js';
 import './fault-list.js';
 import './house-canvas.js';
 import './house-choice.js';
@@ -13,7 +14,7 @@ import './trace-panel.js';
 import { text } from './draw-words.js';
 import { DrawingState } from './drawing-state.js';
 import { hasCorners, partsOf } from './house-corners.js';
-import { calledOf, faultsOf, refusedFaults } from './house-faults.js';
+import { calledOf, faultsOf, overlapsOf, refusedFaults } from './house-faults.js';
 import { HouseKeeper } from './house-keeper.js';
 import { emptyHouse, placesIn } from './house-model.js';
 import { textOfHouse } from './house-text.js';
@@ -30,6 +31,7 @@ const SIGNS = { saved: '✓', changed: '•', saving: '…', failed: '!', overta
 export class DrawingTable extends OfficePart {
   static properties = {
     chart: {},
+    event: {},
     state: { state: true },
     keeping: { state: true },
     trace: { state: true },
@@ -39,7 +41,8 @@ export class DrawingTable extends OfficePart {
 
   static styles = [...table, css`
     :host { position: absolute; inset: 0; overflow: clip; display: grid; grid-template: auto minmax(0, 1fr) / auto minmax(0, 1fr) 320px; background: var(--map-ground); }
-    .bar { grid-column: 1 / -1; display: flex; gap: 8px; align-items: center; padding: 8px 14px; background: var(--panel); border-bottom: 1px solid var(--line); z-index: 1; }
+    .bar editor-event { flex: 0 0 100%; min-width: 0; }
+    .bar { grid-column: 1 / -1; display: flex; flex-wrap: wrap; gap: 8px; align-items: center; padding: 8px 14px; background: var(--panel); border-bottom: 1px solid var(--line); z-index: 1; }
     .bar input { field-sizing: content; width: auto; min-width: 120px; max-width: min(420px, 100%); text-overflow: ellipsis; font-size: 16px; font-weight: 640; background: none; border-color: transparent; }
     .bar input:is(:hover, :focus) { background: var(--raised); }
     .title { flex: 1; min-width: 0; display: flex; flex-wrap: wrap; gap: 0 10px; align-items: center; }
@@ -52,6 +55,7 @@ export class DrawingTable extends OfficePart {
     aside { overflow-y: auto; background: var(--panel); border-left: 1px solid var(--line); scrollbar-width: thin; }
     .view { position: absolute; left: 12px; bottom: 12px; display: flex; gap: 5px; }
     .view button { background: var(--panel); box-shadow: 0 0 0 1px var(--line); }
+    #overlaps { position: absolute; right: 12px; top: 12px; background: var(--panel); box-shadow: 0 0 0 1.5px var(--warn); }
     .tip { position: absolute; top: 12px; left: 50%; transform: translateX(-50%); width: max-content; max-width: 90%; padding: 7px 14px; border-radius: 99px;
       background: var(--tip); font-size: 13px; box-shadow: 0 0 0 1px var(--line); pointer-events: none; }
     .start { position: absolute; inset: 0; display: grid; place-content: center; justify-items: center; gap: 6px; padding: 20px; text-align: center; pointer-events: none; color: var(--muted); }
@@ -68,6 +72,8 @@ export class DrawingTable extends OfficePart {
   constructor() {
     super();
     this.chart = '';
+    /** The event from which the editor was opened, if any. */
+    this.event = '';
     /** @type {DrawingState | null} */
     this.state = null;
     /** @type {HouseKeeper | null} */
@@ -110,6 +116,11 @@ export class DrawingTable extends OfficePart {
     return /** @type {any} */ (this.renderRoot.querySelector('house-canvas'));
   }
 
+  /** @returns {import('./editor-event.js').EditorEvent | null} */
+  get eventBar() {
+    return this.renderRoot.querySelector('editor-event');
+  }
+
   async open() {
     const keeper = new HouseKeeper(this.desk, this.chart);
     this.keeper = keeper;
@@ -126,6 +137,7 @@ export class DrawingTable extends OfficePart {
     const state = new DrawingState(house);
     state.addEventListener('edit', () => {
       this.keeper?.changed(state.house);
+      this.eventBar?.clearRejection();
       clearTimeout(this.checking);
       this.checking = setTimeout(() => this.check(), FAULTS_MILLIS);
     });
@@ -173,14 +185,15 @@ export class DrawingTable extends OfficePart {
   }
 
   /** Shows where a fault is. @param {import('./house-faults.js').Fault} fault */
-  async lead({ floor, id, seats }) {
+  async lead({ code, floor, id, seats }) {
     const { state } = this;
     if (state) {
       if (state.floor !== floor) {
         state.goTo(floor);
       }
       state.choose([id]);
-      if (seats.length > 0) {
+      // An overlap is usually fixed by moving the whole block.
+      if (seats.length > 0 && code !== 'overlap') {
         state.open(id);
         state.chooseSeats(seats);
       }
@@ -189,7 +202,7 @@ export class DrawingTable extends OfficePart {
     }
   }
 
-  /** Makes the drawing the chart's next version, and goes on to the event that is to be sold with it. */
+  /** Makes the drawing the chart's next version, and returns to its event or goes on to a new one. */
   async sell() {
     const { state, keeper } = this;
     if (!state || !keeper) {
@@ -204,12 +217,16 @@ export class DrawingTable extends OfficePart {
     const file = new File([textOfHouse(house)], 'house.json', { type: 'application/json' });
     try {
       const chart = await this.desk.upload(`/v1/charts/${encodeURIComponent(this.chart)}`, file);
+      if (this.eventBar) {
+        await this.eventBar.switchTo(chart.version);
+        return;
+      }
       location.hash = `#/new/house/${encodeURIComponent(this.chart)}`;
       this.say(text('onSale', { name: chart.name || this.chart, count: chart.seats }));
     } catch (error) {
       const refusal = /** @type {any} */ (error);
       this.refused(refusal);
-      state.faults = refusedFaults(house, refusal.faults ?? []);
+      state.faults = refusedFaults(house, refusal.faults ?? []).concat(overlapsOf(house));
       state.tell();
     }
   }
@@ -224,7 +241,8 @@ export class DrawingTable extends OfficePart {
     }
     const { kind, why } = this.keeping;
     const empty = state.things.length === 0 && !this.trace && state.tool === 'choose';
-    return html`<h1 class="unseen">${state.house.name}</h1><div class="bar"><div class="title">
+    return html`<h1 class="unseen">${state.house.name}</h1><div class="bar">
+      ${this.event ? html`<editor-event .desk=${this.desk} .chart=${this.chart} .event=${this.event}></editor-event>` : nothing}<div class="title">
         <input id="house-name" aria-label=${text('houseName')} .value=${state.house.name} placeholder=${nameOf(this.chart)} maxlength="200" autocomplete="off"
           @change=${(/** @type {any} */ { target }) => this.rename(target)}>
         <span class="keeping ${kind}" id="keeping" role="status"><i aria-hidden="true">${SIGNS[kind]}</i>${text(`keeping.${kind}`, { why })}</span></div>
@@ -235,7 +253,7 @@ export class DrawingTable extends OfficePart {
       <div class="floor">
         <house-canvas .state=${state} .trace=${this.trace} @measured=${(/** @type {CustomEvent} */ { detail }) => this.measured(detail)}></house-canvas>
         ${empty ? html`<p class="start"><b>${text('start')}</b><span>${text('startHint')}</span></p>` : nothing}
-        ${state.tool === 'choose' ? nothing : html`<p class="tip">${text(`tip.${state.tool}`)}</p>`}
+        ${state.tool === 'choose' ? this.renderOverlaps(state) : html`<p class="tip">${text(`tip.${state.tool}`)}</p>`}
         <div class="view"><button class="icon" aria-label=${text('smaller')} @click=${() => this.canvas.zoom(1 / 1.4)}>−</button>
           <button class="icon" aria-label=${text('larger')} @click=${() => this.canvas.zoom(1.4)}>+</button>
           <button id="fit" @click=${() => this.canvas.fit()}>${text('fit')}</button></div>
@@ -251,6 +269,14 @@ export class DrawingTable extends OfficePart {
           @brought=${(/** @type {CustomEvent} */ { detail }) => this.bring(detail)}></house-panel>
         <trace-panel .state=${state} .keeper=${this.keeper} .canvas=${() => this.canvas} @traced=${(/** @type {CustomEvent} */ { detail }) => (this.trace = detail)}></trace-panel>
       </aside>`;
+  }
+
+  /** The list of errors is often scrolled out of view. Each click shows the next overlap. @param {DrawingState} state */
+  renderOverlaps({ faults, chosen }) {
+    const overlaps = faults.filter(({ code }) => code === 'overlap');
+    const count = overlaps.reduce((sum, { seats }) => sum + seats.length, 0);
+    const next = overlaps[overlaps.findLastIndex(({ id }) => chosen.has(id)) + 1] ?? overlaps[0];
+    return next ? html`<button id="overlaps" @click=${() => this.lead(next)}>${text('showOverlaps', { count })}</button>` : nothing;
   }
 
   /** A house is never without a name. @param {HTMLInputElement} field */

@@ -24,10 +24,13 @@ export class FaultList extends TablePart {
     const faults = this.state?.faults ?? [];
     return html`<section class="part" aria-label=${text('faults')}><h2>${text('faults')} ${faults.length > 0 ? html`<span class="hint">· ${faults.length}</span>` : nothing}</h2>
       ${faults.length === 0 ? html`<p class="well">✓ ${text('noFaults')}</p>` : nothing}
-      <ol>${faults.slice(0, MOST_SHOWN).map((fault) => html`<li>${fault.id ? html`<button @click=${() => this.lead(fault)}>${text(`fault.${fault.code}`, fault.values)}</button>`
-        : html`<p>${text(`fault.${fault.code}`, fault.values)}</p>`}</li>`)}</ol>
+      <ol>${faults.slice(0, MOST_SHOWN).map((fault) => html`<li>${fault.id ? html`<button @click=${() => this.lead(fault)}>${messageOf(fault)}</button>`
+        : html`<p>${messageOf(fault)}</p>`}</li>`)}</ol>
       ${faults.length > MOST_SHOWN ? html`<p class="hint">${text('moreFaults', { count: faults.length - MOST_SHOWN })}</p>` : nothing}</section>`;
   }
 }
+
+/** A block needs no name. @param {import('./house-faults.js').Fault} fault */
+const messageOf = ({ code, values }) => text(`fault.${code}`, { ...values, thing: values.thing || text('unnamed') });
 
 customElements.define('fault-list', FaultList);

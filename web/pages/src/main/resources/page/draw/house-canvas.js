@@ -62,6 +62,7 @@ export class HouseCanvas extends LitElement {
     this.scaleSeen = 0;
     this.scaleSince = 0;
     this.sizes = new ResizeObserver(() => this.resized());
+    this.scheme = matchMedia('(prefers-color-scheme: dark)');
     this.changed = () => this.restate();
   }
 
@@ -73,11 +74,13 @@ export class HouseCanvas extends LitElement {
   connectedCallback() {
     super.connectedCallback();
     this.sizes.observe(this);
+    this.scheme.addEventListener('change', this.changed);
   }
 
   disconnectedCallback() {
     super.disconnectedCallback();
     this.sizes.disconnect();
+    this.scheme.removeEventListener('change', this.changed);
     cancelAnimationFrame(this.frame);
     this.frame = 0;
   }

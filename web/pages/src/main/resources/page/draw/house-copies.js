@@ -1,6 +1,7 @@
 // @ts-check
 import { forget, keep, read } from './browser-store.js';
 import { rounded, withThings } from './house-edits.js';
+import { boxAround } from './house-figure.js';
 import { VERSION, houseOf, newId } from './house-model.js';
 import { textOfHouse } from './house-text.js';
 
@@ -10,6 +11,7 @@ import { textOfHouse } from './house-text.js';
 /** @typedef {import('./house-model.js').Thing} Thing */
 
 const KEPT = 'copied';
+const COPY_GAP = 50;
 
 /**
  * Some things of a house as a small house of their own, with the categories that they use.
@@ -52,17 +54,17 @@ export function withCategoriesOf(house, { categories }) {
  * @param {number} floor
  * @param {Thing[]} things
  * @param {string[][]} groups those that the things belong to
- * @param {number} aside how far from what was copied
  * @returns {{house: House, ids: Set<string>}}
  */
-export function addCopies(house, floor, things, groups, aside) {
+export function addCopies(house, floor, things, groups) {
+  const aside = distanceToFreeSpace(things, house.floors[floor].things);
   const names = new Set(house.floors.flatMap((one) => one.things).map(nameOf));
   /** @type {Map<string, string>} */
   const ids = new Map();
   const copies = things.map((thing) => {
     const id = newId();
     ids.set(thing.id, id);
-    const copy = renamed({ ...thing, id, x: rounded(thing.x + aside), y: rounded(thing.y + aside) }, names);
+    const copy = renamed({ ...thing, id, x: rounded(thing.x + aside) }, names);
     names.add(nameOf(copy));
     return copy;
   });
@@ -72,6 +74,28 @@ export function addCopies(house, floor, things, groups, aside) {
     house: whole.length > 0 ? { ...more, table: { ...more.table, groups: [...house.table?.groups ?? [], ...whole] } } : more,
     ids: new Set(ids.values()),
   };
+}
+
+/**
+ * How far to the right copies must move to cover no seats, and nothing of their own kind.
+ * @param {Thing[]} copies
+ * @param {Thing[]} things those on the floor
+ */
+function distanceToFreeSpace(copies, things) {
+  const box = boxAround(copies);
+  if (!box) {
+    return 0;
+  }
+  const solid = new Set(['block', 'table', 'booth', ...copies.map(({ kind, type }) => kind ?? type)]);
+  const obstacles = things.filter(({ kind, type }) => solid.has(kind ?? type)).flatMap((thing) => boxAround([thing]) ?? [])
+    .filter(({ top, bottom }) => top <= box.bottom && bottom >= box.top).sort((one, other) => one.left - other.left);
+  let distance = 0;
+  for (const { left, right } of obstacles) {
+    if (left <= box.right + distance && right >= box.left + distance) {
+      distance = Math.ceil(right - box.left) + COPY_GAP;
+    }
+  }
+  return distance;
 }
 
 /**

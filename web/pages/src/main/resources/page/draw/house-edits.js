@@ -1,4 +1,5 @@
 // @ts-check
+import { mirroredSeats } from './block-plan.js';
 import { boxAround, figureOf, onFloor } from './house-figure.js';
 
 /** What can be done to things: each answers a new house, and leaves the one that it is given. */
@@ -49,6 +50,21 @@ export const turned = (degrees, pivot) => (thing) => {
   const [x, y] = onFloor({ ...pivot, turn: degrees }, thing.x - pivot.x, thing.y - pivot.y);
   return { ...thing, x: rounded(x), y: rounded(y), turn: wholeTurn((thing.turn ?? 0) + degrees) };
 };
+
+/**
+ * Swaps left and right. Each seat keeps its name.
+ * @param {number} axis the x of a vertical line on the floor
+ * @returns {(thing: Thing) => Thing}
+ */
+export const mirrored = (axis) => (thing) => ({
+  ...thing,
+  x: rounded(2 * axis - thing.x),
+  turn: wholeTurn(-(thing.turn ?? 0)),
+  ...(thing.rows && { rows: thing.rows.map((row) => ({ ...row, seats: mirroredSeats(row.seats) })) }),
+  ...(thing.rows && thing.plan && { plan: { ...thing.plan, mirrored: !thing.plan.mirrored } }),
+  ...(thing.seats && { seats: mirroredSeats(thing.seats) }),
+  ...(thing.outline && { outline: thing.outline.map(([x, y]) => [-x || 0, y]) }),
+});
 
 /**
  * Degrees from 0 up to 360.

@@ -1,7 +1,8 @@
 // @ts-check
 import { placesIn } from './house-model.js';
+import { overlappingSeats } from './seat-overlaps.js';
 
-/** What the node would refuse, found while the house is still being drawn. */
+/** What the node would reject, found while the chart is being drawn; and overlapping seats, which it accepts. */
 
 /** @typedef {import('./house-model.js').House} House */
 /** @typedef {import('./house-model.js').Thing} Thing */
@@ -54,8 +55,12 @@ export function faultsOf(house) {
   if (places === 0) {
     faults.unshift({ code: 'nothingToSell', floor: 0, id: '', seats: [], values: {} });
   }
-  return faults;
+  return faults.concat(overlapsOf(house));
 }
+
+/** @param {House} chart @returns {Fault[]} */
+export const overlapsOf = ({ floors }) => floors.flatMap(({ things }, floor) => [...overlappingSeats(things)].map(([thing, seats]) => (
+  { code: 'overlap', floor, id: thing.id, seats, values: { count: seats.length, thing: calledOf(thing) } })));
 
 /** @param {Thing} thing */
 export const calledOf = ({ section = '', name = '', text = '' }) => [section, name].filter(Boolean).join(' ') || text;

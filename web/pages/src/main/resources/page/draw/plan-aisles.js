@@ -26,8 +26,29 @@ export function commonAisles({ seats, aisles }) {
 }
 
 /** @param {{aisles: Aisles}} plan */
-export function aisleSeats({ aisles }) {
-  return aisles.map(({ after }) => after).join(', ');
+export const aisleWidth = ({ aisles }) => aisles[0]?.width ?? 120;
+
+/**
+ * The aisles for rows of another length: a centre aisle stays in the centre.
+ * @param {{seats: number, aisles: Aisles}} plan
+ * @param {number} seats
+ */
+export function aislesForSeats(plan, seats) {
+  const common = commonAisles(plan);
+  return common ? aislesOf(common, seats, aisleWidth(plan)) : plan.aisles;
+}
+
+/**
+ * Converts between a plan's aisles and those seen from the left, in either direction.
+ * @param {{seats: number, mirrored?: boolean}} plan
+ * @param {Aisles} aisles
+ */
+export const fromLeft = ({ seats, mirrored }, aisles) =>
+  (mirrored ? aisles.filter(({ after }) => after < seats).map((aisle) => ({ ...aisle, after: seats - aisle.after })).reverse() : aisles);
+
+/** @param {{seats: number, aisles: Aisles, mirrored?: boolean}} plan */
+export function aisleSeats(plan) {
+  return fromLeft(plan, plan.aisles).map(({ after }) => after).join(', ');
 }
 
 /**

@@ -1,14 +1,16 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
 import { rowNames } from './block-names.js';
-import { MOST_ROWS, MOST_SEATS, MOST_WHEELCHAIRS, rowsOf, wholePlan } from './block-plan.js';
-import { aisleSeats, aislesAfter, aislesOf, commonAisles } from './plan-aisles.js';
+import { MAX_CURVE, MOST_ROWS, MOST_SEATS, MOST_WHEELCHAIRS, rowsOf, wholePlan } from './block-plan.js';
+import { aisleSeats, aisleWidth, aislesAfter, aislesForSeats, aislesOf, commonAisles, fromLeft } from './plan-aisles.js';
 import { missingText, readMissing, readRenamed, renamedText } from './plan-exceptions.js';
 import { text } from './plan-words.js';
 
 /** @import { BlockPlan } from './block-plan.js' */
 
 const MOST_SHOWN = 60;
+/** @type {Record<BlockPlan['seatNumbers'], BlockPlan['seatNumbers']>} */
+const MIRRORED_NUMBERS = { left: 'right', right: 'left', middle: 'middle', 'odd-even': 'even-odd', 'even-odd': 'odd-even' };
 
 /**
  * Asks how a block of seats is made: what everybody needs first, the rest folded. It fires
@@ -74,8 +76,7 @@ export class PlanPanel extends LitElement {
    * @param {number} seats
    */
   changeSeats(plan, seats) {
-    const common = this.ownAisles ? null : commonAisles(plan);
-    this.change({ seats, ...(common ? { aisles: aislesOf(common, seats, widthOf(plan)) } : {}) });
+    this.change({ seats, aisles: this.ownAisles ? plan.aisles : aislesForSeats(plan, seats) });
   }
 
   /**
@@ -85,7 +86,7 @@ export class PlanPanel extends LitElement {
   chooseAisles(plan, choice) {
     this.ownAisles = choice === 'own';
     if (choice !== 'own') {
-      this.change({ aisles: aislesOf(choice, plan.seats, widthOf(plan)) });
+      this.change({ aisles: aislesOf(choice, plan.seats, aisleWidth(plan)) });
     }
   }
 
@@ -99,7 +100,7 @@ export class PlanPanel extends LitElement {
           (choice) => this.chooseAisles(plan, choice))}</div>
       ${aisles === 'own' ? html`<label>${text('aislesAfter')} <small>${text('aislesAfterHint')}</small>
         <input id="aisles-after" inputmode="numeric" autocomplete="off" .value=${aisleSeats(plan)}
-          @change=${(/** @type {any} */ event) => this.change({ aisles: aislesAfter(event.target.value, plan.seats, widthOf(plan)) })}></label>` : nothing}
+          @change=${(/** @type {any} */ event) => this.change({ aisles: fromLeft(plan, aislesAfter(event.target.value, plan.seats, aisleWidth(plan))) })}></label>` : nothing}
       <details><summary>${text('names')}</summary><div>${this.renderNames(plan)}</div></details>
       <details><summary>${text('shape')}</summary><div>${this.renderShape(plan)}</div></details>
       <details><summary>${text('wheelchairs')}</summary><div>${this.renderWheelchairs(plan)}</div></details>
@@ -132,7 +133,8 @@ export class PlanPanel extends LitElement {
   renderNames(plan) {
     const { rowNames, rowsFrom, firstRow, doubled, seatNumbers, firstSeat, restarts, aisles } = plan;
     const [row] = rowsOf({ ...plan, skipped: [] });
-    const shown = row.seats.slice(0, MOST_SHOWN).map(({ name }) => name).join(' ');
+    const asSeen = (/** @type {BlockPlan['seatNumbers']} */ order) => (plan.mirrored ? MIRRORED_NUMBERS[order] : order);
+    const shown = (plan.mirrored ? row.seats.toReversed() : row.seats).slice(0, MOST_SHOWN).map(({ name }) => name).join(' ');
     return html`<p class="example" aria-live="polite"><b>${text('frontRow', { name: row.name })}</b> ${shown}${row.seats.length > MOST_SHOWN ? ' …' : ''}</p>
       <div class="fields wide">
         ${this.renderChoice('row-names', text('rowNames'), rowNames, { letters: text('letters'), 'clear-letters': text('clearLetters'), numbers: text('numbers') },
@@ -140,8 +142,8 @@ export class PlanPanel extends LitElement {
         ${this.renderChoice('rows-from', text('rowsFrom'), rowsFrom, { front: text('fromFront'), back: text('fromBack') }, (choice) => this.change({ rowsFrom: choice }))}
         <label>${text('firstRow')} <input id="first-row" maxlength="4" autocomplete="off" placeholder=${rowNames === 'numbers' ? '1' : 'A'} .value=${firstRow}
           @change=${(/** @type {any} */ event) => this.change({ firstRow: event.target.value })}></label>
-        ${this.renderChoice('seat-numbers', text('seatNumbers'), seatNumbers, { left: text('fromLeft'), right: text('fromRight'), middle: text('fromMiddle'),
-          'odd-even': text('oddEven'), 'even-odd': text('evenOdd') }, (choice) => this.change({ seatNumbers: choice }))}
+        ${this.renderChoice('seat-numbers', text('seatNumbers'), asSeen(seatNumbers), { left: text('fromLeft'), right: text('fromRight'), middle: text('fromMiddle'),
+          'odd-even': text('oddEven'), 'even-odd': text('evenOdd') }, (choice) => this.change({ seatNumbers: asSeen(choice) }))}
         ${this.renderNumber('first-seat', text('firstSeat'), firstSeat, 0, 100_000, (first) => this.change({ firstSeat: first }))}</div>
       ${rowNames === 'numbers' ? nothing : this.renderCheck('doubled', text('doubled'), doubled, (checked) => this.change({ doubled: checked }))}
       ${aisles.length > 0 && ['left', 'right'].includes(seatNumbers)
@@ -151,13 +153,13 @@ export class PlanPanel extends LitElement {
   /** @param {BlockPlan} plan */
   renderShape(plan) {
     const { seats, lastSeats, curve, stagger, seatGap, rowGap, aisles } = plan;
-    return html`<label>${text('curve')} <input id="curve" type="range" min="0" max="180" step="2" .value=${String(curve)}
+    return html`<label>${text('curve')} <input id="curve" type="range" min="0" max=${MAX_CURVE} step="2" .value=${String(curve)}
         @input=${(/** @type {any} */ event) => this.change({ curve: event.target.valueAsNumber })}></label>
       <div class="fields wide">
         ${this.renderNumber('last-seats', text('lastSeats'), lastSeats ?? seats, 1, MOST_SEATS, (last) => this.change({ lastSeats: last === seats ? null : last }))}
         ${this.renderNumber('seat-gap', text('seatGap'), seatGap, 20, 1000, (gap) => this.change({ seatGap: gap }))}
         ${this.renderNumber('row-gap', text('rowGap'), rowGap, 20, 2000, (gap) => this.change({ rowGap: gap }))}
-        ${aisles.length > 0 ? this.renderNumber('aisle-width', text('aisleWidth'), widthOf(plan), 50, 2000,
+        ${aisles.length > 0 ? this.renderNumber('aisle-width', text('aisleWidth'), aisleWidth(plan), 50, 2000,
           (width) => this.change({ aisles: aisles.map((aisle) => ({ ...aisle, width })) })) : nothing}</div>
       ${this.renderCheck('stagger', text('stagger'), stagger, (checked) => this.change({ stagger: checked }))}`;
   }
@@ -204,9 +206,6 @@ export class PlanPanel extends LitElement {
       @change=${(/** @type {any} */ event) => take(event.target.checked)}> ${name}</label>`;
   }
 }
-
-/** @param {BlockPlan} plan */
-const widthOf = ({ aisles }) => aisles[0]?.width ?? 120;
 
 /**
  * `seat-gap` as the plan calls it.

@@ -17,6 +17,9 @@ const TWICE_MILLIS = 400;
 /** Tools with which one draws corner by corner. */
 const CORNERED = new Set(['area', 'stage', 'wall', 'measure']);
 
+/** @type {(x: number, y: number, dx: number, dy: number) => import('./house-figure.js').Box} */
+const draggedBox = (x, y, dx, dy) => ({ left: Math.min(x, x + dx), right: Math.max(x, x + dx), top: Math.min(y, y + dy), bottom: Math.max(y, y + dy) });
+
 /** Turns what somebody does with mouse, pen and fingers into what happens on the table. */
 export class TableGestures {
   /** @param {HouseCanvas} canvas */
@@ -76,10 +79,13 @@ export class TableGestures {
     if (state.tool === 'picture' && canvas.trace) {
       this.drag = this.handles.laying(canvas.trace.frame, x, y, touched);
     }
+    const [floorX, floorY] = canvas.camera.toWorld(x, y);
+    if ((state.tool === 'stage' || state.tool === 'area') && canvas.maker.corners.length === 0) {
+      this.drag = this.drawingRectangle(floorX, floorY);
+    }
     if (state.tool !== 'choose') {
       return;
     }
-    const [floorX, floorY] = canvas.camera.toWorld(x, y);
     const opened = state.openedThing;
     const handle = opened && !hasCorners(opened) ? undefined : this.handles.at(state.chosenThings, x, y, touched);
     if (handle) {
@@ -136,11 +142,20 @@ export class TableGestures {
     };
   }
 
+  /** @param {number} x @param {number} y @returns {Drag} */
+  drawingRectangle(x, y) {
+    return (dx, dy) => {
+      const box = draggedBox(x, y, dx, dy);
+      this.canvas.box = box;
+      this.end = () => this.canvas.maker.placeRectangle(box);
+    };
+  }
+
   /** @param {number} x @param {number} y @param {boolean} more @returns {Drag} */
   boxing(x, y, more) {
     const { state, canvas } = this;
     return (dx, dy) => {
-      const box = { left: Math.min(x, x + dx), right: Math.max(x, x + dx), top: Math.min(y, y + dy), bottom: Math.max(y, y + dy) };
+      const box = draggedBox(x, y, dx, dy);
       canvas.box = box;
       this.end = () => {
         const opened = state.openedThing;

@@ -1,4 +1,5 @@
 // @ts-check
+import { dragBlockHandle } from './block-handles.js';
 import { addCorner, moveCorners } from './house-corners.js';
 import { moved, pivotOf, turned } from './house-edits.js';
 import { figureOf, onFloor, surrounds, within } from './house-figure.js';
@@ -32,7 +33,9 @@ export class TableHandles {
    * @param {boolean} touched
    */
   at(things, x, y, touched) {
-    return handlesOf(things, { ...this.canvas.camera.view(), ratio: 1 }).find((one) => Math.hypot(one.x - x, one.y - y) < (touched ? 22 : 11));
+    const distance = (/** @type {{x: number, y: number}} */ handle) => Math.hypot(handle.x - x, handle.y - y);
+    return handlesOf(things, { ...this.canvas.camera.view(), ratio: 1 }).filter((one) => distance(one) < (touched ? 22 : 11))
+      .sort((one, other) => distance(one) - distance(other)).at(0);
   }
 
   /**
@@ -52,6 +55,13 @@ export class TableHandles {
       return this.turning(state.chosenThings, x, y, TURN_STEP, follow);
     }
     const [{ turn = 0 }] = state.chosenThings;
+    if (kind !== 'corner' && kind !== 'side') {
+      const drag = dragBlockHandle(state.chosenThings[0], kind);
+      return (dx, dy) => {
+        const block = drag(...onFloor({ x: 0, y: 0, turn: -turn }, dx, dy));
+        follow(() => block);
+      };
+    }
     const corners = kind === 'corner' && state.seats.has(at) ? state.seats : new Set([kind === 'side' ? at + 1 : at]);
     return (dx, dy) => {
       const [right, down] = onFloor({ x: 0, y: 0, turn: -turn }, dx, dy);

@@ -9,7 +9,7 @@ const CLOSE_PIXELS = 12;
 /** People do not build to the centimetre. @param {number} length */
 const nearTen = (length) => Math.round(length / 10) * 10;
 
-/** Makes things with the tool in hand: with a click, or corner by corner. */
+/** Makes things with the tool in hand: with a click, a drag, or corner by corner. */
 export class TableMaker {
   /** @param {import('./house-canvas.js').HouseCanvas} canvas */
   constructor(canvas) {
@@ -73,6 +73,17 @@ export class TableMaker {
       }
     }
     this.canvas.wake();
+  }
+
+  /** A rectangle that is too thin was a click that slipped, and becomes a first corner. @param {import('./house-figure.js').Box} box */
+  placeRectangle(box) {
+    const [left, top, right, bottom] = [box.left, box.top, box.right, box.bottom].map(nearTen);
+    if (Math.min(right - left, bottom - top) * this.canvas.camera.scale < CLOSE_PIXELS) {
+      this.place(left, top, true);
+    } else {
+      this.corners = [[left, top], [right, top], [right, bottom], [left, bottom]];
+      this.finish();
+    }
   }
 
   /** Makes a thing of the corners; without any, one of the usual size in the middle. */

@@ -1,4 +1,5 @@
 // @ts-check
+import { blockHandles } from './block-handles.js';
 import { hasCorners, middleOfSide } from './house-corners.js';
 import { boxAround, figureOf, onFloor } from './house-figure.js';
 import { trace } from './table-painter.js';
@@ -10,7 +11,8 @@ import { trace } from './table-painter.js';
 /** @typedef {import('./house-faults.js').Fault} Fault */
 /** @typedef {import('./table-painter.js').Ink} Ink */
 /** @typedef {import('./table-painter.js').View} View */
-/** @typedef {{kind: 'turn' | 'corner' | 'side', x: number, y: number, at: number}} Handle a place to take hold of, in pixels; from the middle of a side one drags a corner */
+/** @typedef {import('./block-handles.js').BlockHandle} BlockHandle */
+/** @typedef {{kind: 'turn' | 'corner' | 'side' | BlockHandle, x: number, y: number, at: number}} Handle a place to take hold of, in pixels; from the middle of a side one drags a corner */
 
 const TURN_DISTANCE = 30;
 const MOST_CORNERS = 60;
@@ -35,12 +37,15 @@ export function handlesOf(chosen, view) {
   /** @type {Handle[]} */
   const handles = [{ kind: 'turn', x: ((box.left + box.right) / 2) * view.scale + view.x, y: box.top * view.scale + view.y - TURN_DISTANCE * ratio, at: 0 }];
   const [only] = chosen;
+  const handle = (/** @type {Handle['kind']} */ kind, /** @type {Point} */ point, /** @type {number} */ at) => {
+    const [x, y] = onFloor(only, ...point);
+    return { kind, x: x * view.scale + view.x, y: y * view.scale + view.y, at };
+  };
+  if (chosen.length === 1 && Math.max(box.right - box.left, box.bottom - box.top) * view.scale >= LEAST_SIDE * ratio) {
+    handles.push(...blockHandles(only).map(({ kind, point }) => handle(kind, point, 0)));
+  }
   if (chosen.length === 1 && hasCorners(only)) {
     const { outline = [] } = only;
-    const handle = (/** @type {Handle['kind']} */ kind, /** @type {Point} */ point, /** @type {number} */ at) => {
-      const [x, y] = onFloor(only, ...point);
-      return { kind, x: x * view.scale + view.x, y: y * view.scale + view.y, at };
-    };
     const corners = outline.length < MOST_CORNERS ? outline.map((corner, at) => handle('corner', corner, at)) : [];
     const sides = corners.filter(({ x, y }, at) => {
       const next = corners[(at + 1) % corners.length];
@@ -89,7 +94,7 @@ function paintHandles(pen, chosen, corners, view, ink) {
   const { ratio } = view;
   pen.lineWidth = 2 * ratio;
   for (const { kind, x, y, at } of handlesOf(chosen, view)) {
-    pen.fillStyle = kind === 'corner' && corners.has(at) ? ink.accent : ink.panel;
+    pen.fillStyle = kind === 'curve' || (kind === 'corner' && corners.has(at)) ? ink.accent : ink.panel;
     pen.beginPath();
     if (kind === 'turn') {
       pen.moveTo(x, y + 7 * ratio);
@@ -97,6 +102,8 @@ function paintHandles(pen, chosen, corners, view, ink) {
       pen.stroke();
       pen.beginPath();
       pen.arc(x, y, 7 * ratio, 0, 2 * Math.PI);
+    } else if (kind === 'curve') {
+      trace(pen, [[x - 6 * ratio, y], [x, y - 6 * ratio], [x + 6 * ratio, y], [x, y + 6 * ratio]]);
     } else if (kind === 'side') {
       pen.arc(x, y, 3.5 * ratio, 0, 2 * Math.PI);
     } else {

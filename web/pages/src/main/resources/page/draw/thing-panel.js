@@ -1,7 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import './plan-panel.js';
-import { rowsOf } from './block-plan.js';
+import { isAsPlanned, rowsOf } from './block-plan.js';
 import { text } from './draw-words.js';
 import { hasCorners } from './house-corners.js';
 import { align, changeThings, distribute, rounded, wholeTurn } from './house-edits.js';
@@ -46,9 +46,13 @@ export class ThingPanel extends TablePart {
   render() {
     const things = this.state?.chosenThings ?? [];
     return things.length === 0 ? nothing : html`<section class="part" aria-label=${text('chosen')}>
-      ${things.length === 1 ? this.renderOne(things[0]) : this.renderMany(things)}
-      <div class="row"><button id="duplicate" @click=${() => this.state?.duplicate()}>${text('duplicate')}</button>
-        <button id="remove" @click=${() => this.state?.remove()}>${text('remove')}</button></div></section>`;
+      ${things.length === 1 ? this.renderOne(things[0]) : this.renderMany(things)}</section>`;
+  }
+
+  renderActions() {
+    return html`<div class="row"><button id="duplicate" @click=${() => this.state?.duplicate()}>${text('duplicate')}</button>
+      <button id="mirror" @click=${() => this.state?.mirror()}>${text('mirror')}</button>
+      <button id="remove" @click=${() => this.state?.remove()}>${text('remove')}</button></div>`;
   }
 
   /** @param {Thing[]} things */
@@ -57,6 +61,7 @@ export class ThingPanel extends TablePart {
     const places = things.reduce((sum, thing) => sum + placesIn(thing), 0);
     const change = (/** @type {(house: any) => any} */ edit) => () => state && state.edit(edit(state.house));
     return html`<h2>${text('things', { count: things.length })} <span class="hint">· ${text('places', { count: places })}</span></h2>
+      ${this.renderActions()}
       <div class="sides" role="group" aria-label=${text('align')}>${SIDES.map((side) => html`<button class="icon" id="align-${side}" title=${text(`align.${side}`)}
         aria-label=${text(`align.${side}`)} @click=${change((house) => align(house, state?.floor ?? 0, state?.chosen ?? new Set(), side))}>${icon(side)}</button>`)}</div>
       <div class="row">${/** @type {const} */ (['across', 'down']).map((way) => html`<button class="icon" id="distribute-${way}" ?disabled=${things.length < 3}
@@ -70,6 +75,7 @@ export class ThingPanel extends TablePart {
     const { type, turn = 0, section, name } = thing;
     const sold = type !== 'shape' && type !== 'text';
     return html`<h2>${calledOf(thing) || text(`type.${type}`)} ${sold ? html`<span class="hint">· ${text('places', { count: placesIn(thing) })}</span>` : nothing}</h2>
+      ${this.renderActions()}
       <div class="pair">
         ${type === 'block' || type === 'text' || type === 'shape' ? nothing : textField(text('name'), name, (value) => this.set({ name: value }), { id: 'name' })}
         ${sold ? textField(text('section'), section, (value) => this.set({ section: value }), { id: 'section', wide: type === 'block' }) : nothing}
@@ -124,7 +130,8 @@ export class ThingPanel extends TablePart {
     const byHand = this.planned !== id && !isAsPlanned(plan, rows);
     return byHand ? html`<div class="notice"><p>${text('byHand')}</p>
         <div><button class="plain small" id="plan-anew" @click=${() => (this.planned = id)}>${text('planAnew')}</button></div></div>`
-      : html`<plan-panel .plan=${plan} @plan-changed=${(/** @type {CustomEvent} */ { detail }) => this.replan(id, detail.plan)}></plan-panel>`;
+      : html`<p class="hint">${text('handlesHint')}</p>
+        <plan-panel .plan=${plan} @plan-changed=${(/** @type {CustomEvent} */ { detail }) => this.replan(id, detail.plan)}></plan-panel>`;
   }
 
   /** @param {string} id @param {any} plan */
@@ -134,19 +141,6 @@ export class ThingPanel extends TablePart {
       state.edit(changeThings(state.house, state.floor, new Set([id]), (thing) => ({ ...thing, plan, rows: /** @type {any} */ (rowsOf(plan)) })), `plan ${id}`);
     }
   }
-}
-
-/** @type {WeakMap<object, boolean>} */
-const asPlanned = new WeakMap();
-
-/** @param {any} plan @param {import('./house-model.js').Row[]} rows */
-function isAsPlanned(plan, rows) {
-  let same = asPlanned.get(rows);
-  if (same === undefined) {
-    same = JSON.stringify(rowsOf(plan)) === JSON.stringify(rows);
-    asPlanned.set(rows, same);
-  }
-  return same;
 }
 
 customElements.define('thing-panel', ThingPanel);

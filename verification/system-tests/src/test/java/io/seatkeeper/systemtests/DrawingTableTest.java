@@ -56,6 +56,13 @@ class DrawingTableTest {
     clerk.find("house-canvas canvas").click(new Locator.ClickOptions().setPosition(x, y));
   }
 
+  private void dragFloor(int fromX, int fromY, int toX, int toY) {
+    Locator canvas = clerk.find("house-canvas canvas");
+    canvas.dragTo(
+        canvas,
+        new Locator.DragToOptions().setSourcePosition(fromX, fromY).setTargetPosition(toX, toY));
+  }
+
   private void press(String... keys) {
     for (String key : keys) {
       clerk.page().keyboard().press(key);
@@ -167,7 +174,7 @@ class DrawingTableTest {
     press("Tab");
     clerk.awaitText("Booth Booth 2, capacity 1");
     awaitSaved();
-    assertThat(things().getJsonObject(1).getInteger("x")).isEqualTo(before + 50 + 100 - 10);
+    assertThat(things().getJsonObject(1).getInteger("x")).isEqualTo(before + 200 + 50 + 100 - 10);
 
     press("Delete", "Control+z", "Control+a", "Control+g", "Escape", "Tab");
     clerk.find("#group").getByText("Ungroup").waitFor();
@@ -201,11 +208,7 @@ class DrawingTableTest {
     for (int[] corner : new int[][] {{300, 200}, {600, 200}, {600, 400}, {300, 400}, {300, 200}}) {
       clickFloor(corner[0], corner[1]);
     }
-    clerk
-        .find("house-canvas canvas")
-        .dragTo(
-            clerk.find("house-canvas canvas"),
-            new Locator.DragToOptions().setSourcePosition(450, 200).setTargetPosition(450, 150));
+    dragFloor(450, 200, 450, 150);
     clerk.checkLayout("corners");
     awaitSaved();
     assertThat(corners()).hasSize(5);
@@ -214,6 +217,32 @@ class DrawingTableTest {
     clerk.click("#remove-corners");
     awaitChange();
     assertThat(corners()).hasSize(4);
+  }
+
+  @Test
+  void shouldDragAStageAsARectangle() {
+    clerk.click("#tool-stage");
+
+    dragFloor(600, 200, 300, 100);
+
+    awaitChange();
+    assertThat(things().getJsonObject(0).getString("kind")).isEqualTo("stage");
+    assertThat(corners()).hasSize(4);
+  }
+
+  @Test
+  void shouldReportOverlappingSeatsAndStillUseTheChart() {
+    for (int table = 0; table < 2; table++) {
+      clerk.click("#tool-round");
+      clickFloor(300, 200);
+    }
+
+    clerk.awaitText("8 seats in Table 2 overlap other seats.");
+    clerk.click("#overlaps");
+    clerk.find("thing-panel").getByText("Table 1").waitFor();
+    clerk.click("#sell");
+
+    clerk.page().waitForURL(url -> url.endsWith("#/new/house/" + chart));
   }
 
   private void awaitChange() {

@@ -64,4 +64,42 @@ class NewerChartTest {
       assertThat(clerk.find("#renew-chart").count()).isZero();
     }
   }
+
+  @Test
+  void shouldReturnFromTheEditorAndOfferTheChartToOtherDates() {
+    server.putOnSale("run", "A run", SmallHall.drawing(), "");
+    server.post(
+        "/v1/events/run/copies",
+        "{'dates':[{'startsAt':'2099-03-06T19:30:00Z'}],'sameGroup':true}");
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
+      clerk.logIn().go("event/run/map");
+      clerk.click("#edit-chart");
+      clerk.click("#tool-booth");
+      clerk.page().keyboard().press("Enter");
+
+      clerk.click("#sell");
+
+      clerk.awaitText("1 other date still uses an older seating chart.");
+      assertThat(server.get("/v1/events/run")).contains("\"seats\":81");
+      clerk.click("#renew-dates");
+      clerk.awaitText("The other dates now use this seating chart.");
+      assertThat(server.get("/v1/events/run.2099-03-06")).contains("\"seats\":81");
+    }
+  }
+
+  @Test
+  void shouldStayInTheEditorIfASoldSeatIsMissing() {
+    server.putOnSale("sold", "A sold seat", withRowD(), "");
+    server.post("/v1/events/sold/bookings", "{'objects':['S-D-1'],'order':'first'}");
+    server.importDrawing("sold", SmallHall.drawing());
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.LIGHT, server)) {
+      clerk.logIn().go("house/sold/sold");
+
+      clerk.click("#sell");
+
+      clerk.awaitText("would lose their place (S-D-1)");
+      assertThat(clerk.page().url()).endsWith("#/house/sold/sold");
+      assertThat(server.get("/v1/events/sold")).contains("\"chartVersion\":1");
+    }
+  }
 }
