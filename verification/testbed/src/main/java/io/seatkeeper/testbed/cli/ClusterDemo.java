@@ -57,7 +57,7 @@ sealed class ClusterDemo extends Demo permits RegionsDemo {
 
   /** Returns the exit code. */
   int sell(Keys keys) throws OnSaleException, IOException, InterruptedException {
-    return sellEvents(cluster.urls(), cluster.frontUrl(), cluster.secretKey(), "folder", keys);
+    return sellEvents(cluster.urls(), cluster.frontUrl(), cluster.keysFile(), "folder", keys);
   }
 
   @Override
@@ -65,7 +65,14 @@ sealed class ClusterDemo extends Demo permits RegionsDemo {
       throws OnSaleException, InterruptedException {
     String event = CHART + "-" + number;
     boolean draft = options.waitingRoom();
-    return setup.createEvent(event, CHART, "Demo night " + number, draft) ? event : null;
+    if (!setup.createEvent(event, CHART, TITLE, draft)) {
+      return null;
+    }
+    if (options.boxOffice()) {
+      setup.awaitEverywhere(event);
+      setup.setPrices(event);
+    }
+    return event;
   }
 
   @Override

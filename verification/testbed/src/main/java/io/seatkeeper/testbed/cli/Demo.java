@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.cli;
 
 import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.LoadReport;
 import io.seatkeeper.testbed.load.MultiEventLoadRun;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** A demo run: sells events to simulated buyers while the user watches and kills nodes. */
 abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
   static final String CHART = "demo";
+  static final String TITLE = "Neon Tides";
   static final long REDRAW_MILLIS = 200;
   private static final int MAX_EVENT_NUMBER = 1_000;
   private static final long SLACK_SECONDS = 3_600;
@@ -38,6 +40,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
    * @param killEverySeconds 0 for never
    * @param seed chooses the nodes to kill
    * @param history the file for the buyers' requests and responses; null for none
+   * @param boxOffice whether to add sample data, and let the buyers order and pay
    */
   record Options(
       int fans,
@@ -47,7 +50,8 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
       long killEverySeconds,
       long seed,
       @Nullable Path history,
-      boolean waitingRoom) {}
+      boolean waitingRoom,
+      boolean boxOffice) {}
 
   @FunctionalInterface
   interface Keys {
@@ -73,8 +77,11 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
   /** Handles a key that only this kind of demo has. */
   void handleKey(char key, MultiEventLoadRun sale) {}
 
-  /** Runs before the buyers start, unless there is a waiting room. */
-  void openSale(String event, Keys keys)
+  /** Starts the countdown, unless there is a waiting room. */
+  void scheduleSale(String event) throws OnSaleException, IOException, InterruptedException {}
+
+  /** Waits for the end of the countdown. */
+  void awaitSale(String event, Keys keys)
       throws OnSaleException, IOException, InterruptedException {}
 
   /** Redraws the progress and calls {@link #handleNextKey}. */
@@ -94,9 +101,17 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
    * @param front the URL for browsers
    * @param folderTerm the term for the data directory in error messages
    */
-  final int sellEvents(List<URI> urls, URI front, String secretKey, String folderTerm, Keys keys)
+  final int sellEvents(List<URI> urls, URI front, Path keysFile, String folderTerm, Keys keys)
       throws OnSaleException, IOException, InterruptedException {
+    String secretKey = KeysFile.secretKey(keysFile);
     List<String> events = createEvents(urls, secretKey, folderTerm);
+    if (options.boxOffice()) {
+      try (EventSetup setup = new EventSetup(urls.getFirst(), secretKey)) {
+        DemoVenue venue = new DemoVenue(setup);
+        venue.setProfile();
+        venue.describeArena(events);
+      }
+    }
     OnSaleOptions saleOptions =
         new OnSaleOptions(
             urls,
@@ -107,7 +122,9 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
             options.exitWhenSoldOut() ? 0 : options.seconds(),
             options.waitingRoom() ? DemoWaitingRoom.CONNECTIONS : OnSaleOptions.ONE_EACH,
             1,
-            options.history());
+            options.history(),
+            OnSaleOptions.USUAL_FAVOUR,
+            options.boxOffice());
     try (MultiEventLoadRun sale =
         MultiEventLoadRun.open(saleOptions, events, event -> urlsFor(event, urls))) {
       int fansEach = options.fans() / events.size();
@@ -115,10 +132,22 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
         URI page = urlsFor(event, List.of(front)).getFirst();
         display.println("Watch it sell out: " + page + "/e/" + event + "#fans=" + fansEach);
       }
+      display.println(
+          "The box office: " + front + "/admin (the secret key is in " + keysFile + ")");
       if (options.waitingRoom()) {
         display.println(DemoWaitingRoom.invitationText(options.fans()));
       } else {
-        openSale(events.getFirst(), keys);
+        scheduleSale(events.getFirst());
+      }
+      if (options.boxOffice()) {
+        // During the countdown, where it delays nothing. One node sees all its own writes.
+        try (EventSetup setup = new EventSetup(urls.getFirst(), secretKey)) {
+          new DemoVenue(setup).addProgramme();
+        }
+        display.println("What's on: " + front + "/");
+      }
+      if (!options.waitingRoom()) {
+        awaitSale(events.getFirst(), keys);
       }
       MultiEventLoadRun.Result result = watchSale(sale, keys);
       LoadReport report =

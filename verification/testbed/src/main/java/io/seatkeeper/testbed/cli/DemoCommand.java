@@ -24,6 +24,8 @@ import picocli.CommandLine.Option;
     description = {
       "Starts a node, puts an arena on sale and runs simulated buyers. The sale opens after five"
           + " seconds: watch the map sell out, and try to get two seats on the event's page.",
+      "The box office has sample events, and buyers pay with test cards. With --exit-when-sold-out"
+          + " or --history, there is only the arena, and buyers book without orders.",
       "While it runs, press k to kill the node with SIGKILL and restart it, or q to quit.",
       "With --nodes, it runs a cluster on this machine and sells one event per shard concurrently;"
           + " k then kills each shard's leader in turn.",
@@ -175,7 +177,9 @@ public final class DemoCommand implements Callable<Integer> {
             killEvery == null ? 0 : killEvery,
             seed,
             history,
-            waitingRoom);
+            waitingRoom,
+            // The benchmark measures plain bookings, and the history check knows only those.
+            !exitWhenSoldOut && history == null);
     return NodeLauncher.runCommand("seatkeeper-demo-", launcher -> runDemo(options, launcher));
   }
 

@@ -90,12 +90,7 @@ final class RegionsDemo extends ClusterDemo {
     RegionLinks links = launcher.cleanup().add(new RegionLinks());
     links.connect(cluster.nodes(), REGIONS, ROUND_TRIP);
     cluster.start();
-    display.println(
-        "The box office: "
-            + cluster.frontUrl()
-            + "/admin (the secret key is in "
-            + cluster.keysFile()
-            + ")");
+
     try (HttpClient client = NodeReadiness.newHttpClient();
         TerminalKeyReader keys = TerminalKeyReader.start()) {
       return new RegionsDemo(drawing, options, cluster, display, links, client).sell(keys::pollKey);
@@ -117,7 +112,7 @@ final class RegionsDemo extends ClusterDemo {
   String createEvent(EventSetup setup, int number) throws OnSaleException, InterruptedException {
     String city = CITIES.get(number - 1);
     String event = eventKey(city);
-    setup.createEventIn(homeOf(event).name, event, CHART, "Demo tour: " + city);
+    setup.createEventIn(homeOf(event).name, event, CHART, TITLE + ": " + city);
     setup.setPrices(event);
     return event;
   }

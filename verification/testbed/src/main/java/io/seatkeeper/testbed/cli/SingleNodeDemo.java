@@ -64,10 +64,8 @@ final class SingleNodeDemo extends Demo {
 
   /** Returns the exit code. */
   int run() throws OnSaleException, IOException, InterruptedException {
-    String secretKey = KeysFile.secretKey(keysFile);
     try (TerminalKeyReader keys = TerminalKeyReader.start()) {
-      return sellEvents(
-          List.of(node.url()), node.url(), secretKey, "data directory", keys::pollKey);
+      return sellEvents(List.of(node.url()), node.url(), keysFile, "data directory", keys::pollKey);
     }
   }
 
@@ -76,7 +74,7 @@ final class SingleNodeDemo extends Demo {
       throws OnSaleException, InterruptedException {
     String event = number == 1 ? CHART : CHART + "-" + number;
     boolean draft = options.waitingRoom() || !options.exitWhenSoldOut();
-    if (!setup.createEvent(event, CHART, "Demo night " + number, draft)) {
+    if (!setup.createEvent(event, CHART, TITLE, draft)) {
       return null;
     }
     setup.setPrices(event);
@@ -84,7 +82,7 @@ final class SingleNodeDemo extends Demo {
   }
 
   @Override
-  void openSale(String event, Keys keys) throws OnSaleException, IOException, InterruptedException {
+  void scheduleSale(String event) throws OnSaleException, IOException, InterruptedException {
     if (options.exitWhenSoldOut()) {
       return;
     }
@@ -94,10 +92,16 @@ final class SingleNodeDemo extends Demo {
             "The doors open in %d seconds: can you win two seats against %,d fans?",
             UNTIL_SALE.toSeconds(),
             options.fans()));
-    display.println(
-        "The box office: " + node.url() + "/admin (the secret key is in " + keysFile + ")");
+
     try (EventSetup setup = new EventSetup(node.url(), KeysFile.secretKey(keysFile))) {
       setup.scheduleSale(event, Instant.now().plus(UNTIL_SALE));
+    }
+  }
+
+  @Override
+  void awaitSale(String event, Keys keys)
+      throws OnSaleException, IOException, InterruptedException {
+    try (EventSetup setup = new EventSetup(node.url(), KeysFile.secretKey(keysFile))) {
       while (!quit && !setup.isOnSale(event)) {
         quit = keys.pollKey(REDRAW_MILLIS) == 'q';
       }

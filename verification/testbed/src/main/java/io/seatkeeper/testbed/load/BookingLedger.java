@@ -1,7 +1,9 @@
 package io.seatkeeper.testbed.load;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** A record of every booking request and the server's response to it. */
@@ -42,6 +44,12 @@ final class BookingLedger {
   record Snapshot(Map<String, Entry> entries) {
     Snapshot {
       entries = Map.copyOf(entries);
+    }
+
+    Snapshot without(Set<String> orders) {
+      Map<String, Entry> kept = new HashMap<>(entries);
+      kept.keySet().removeAll(orders);
+      return new Snapshot(kept);
     }
 
     List<Entry> acknowledged() {

@@ -1,5 +1,8 @@
 package io.seatkeeper.testbed.load;
 
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Locale;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,6 +30,12 @@ record BuyerProfile(
   /** Slow enough to watch. */
   static final BuyerProfile LEISURELY = new BuyerProfile(8_000, 3_000, 30, 20, 10, 3, 3);
 
+  private static final List<String> FIRST_NAMES =
+      List.of(
+          "Ada", "Ben", "Chloe", "Dev", "Elena", "Finn", "Grace", "Hugo", "Imani", "Jonas", "Kira",
+          "Luca", "Mei", "Noah", "Olga", "Priya", "Rosa");
+  private static final List<String> LAST_NAMES = List.of("Sample", "Example", "Demo");
+
   /** Returns 1 to 6, most often 2. */
   static int randomPartySize(RandomGenerator random) {
     int chance = random.nextInt(100);
@@ -37,5 +46,15 @@ record BuyerProfile(
       return 2;
     }
     return chance < 80 ? 3 : chance < 94 ? 4 : 5 + random.nextInt(2);
+  }
+
+  /** Returns the body of a test card payment by a buyer who is evidently not a real person. */
+  static JsonObject samplePayment(int buyer) {
+    String first = FIRST_NAMES.get(buyer % FIRST_NAMES.size());
+    String last = LAST_NAMES.get(buyer % LAST_NAMES.size());
+    String mail = (first + "." + last + buyer + "@example.org").toLowerCase(Locale.ROOT);
+    return new JsonObject()
+        .put("card", new JsonObject().put("number", "4242424242424242"))
+        .put("buyer", new JsonObject().put("name", first + " " + last).put("mail", mail));
   }
 }

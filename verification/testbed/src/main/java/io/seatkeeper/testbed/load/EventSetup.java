@@ -6,6 +6,9 @@ import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,6 +27,7 @@ public final class EventSetup implements AutoCloseable {
 
   private static final long SHOWN_MILLIS = 30_000;
   private static final long POLL_MILLIS = 50;
+  private static final int UPLOAD_MILLIS = 30_000;
 
   private final List<URI> urls;
   private final String secretKey;
@@ -276,8 +280,47 @@ public final class EventSetup implements AutoCloseable {
     }
   }
 
+  /** Sends a POST request, and returns the response's body. */
+  public JsonObject create(String path, JsonObject body)
+      throws OnSaleException, InterruptedException {
+    FinalReply reply = post(path, body.encode());
+    if (!reply.ok()) {
+      throw new OnSaleException(path + " was refused: " + describeProblem(reply));
+    }
+    return new JsonObject(reply.body());
+  }
+
+  /** Starts a purchase, and pays with a test card as the sample buyer with this number. */
+  public void buy(String event, JsonObject purchase, int buyer)
+      throws OnSaleException, InterruptedException {
+    String path = "/v1/events/" + event;
+    String order = create(path + "/purchases", purchase).getJsonObject("order").getString("order");
+    create(path + "/orders/" + order + "/payment", BuyerProfile.samplePayment(buyer));
+  }
+
+  /** Uploads a JPEG image, and returns its name. */
+  public String uploadPicture(byte[] jpeg) throws IOException {
+    // The load generator's connections send only text.
+    HttpURLConnection request =
+        (HttpURLConnection)
+            urls.getFirst().resolve("/v1/pictures").toURL().openConnection(Proxy.NO_PROXY);
+    request.setRequestProperty("Authorization", "Bearer " + secretKey);
+    request.setRequestProperty("Content-Type", "image/jpeg");
+    request.setRequestProperty("Idempotency-Key", randomKey());
+    request.setReadTimeout(UPLOAD_MILLIS);
+    request.setDoOutput(true);
+    request.getOutputStream().write(jpeg);
+    try (InputStream response = request.getInputStream()) {
+      return new JsonObject(new String(response.readAllBytes(), UTF_8)).getString("picture");
+    }
+  }
+
   public void replace(String path, JsonObject body) throws OnSaleException, InterruptedException {
     put(path, body);
+  }
+
+  public boolean exists(String path) throws InterruptedException {
+    return caller.call(LoadHttpRequest.get(path), () -> 0.5).ok();
   }
 
   /** Returns the body of a GET response. */

@@ -5,7 +5,9 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,9 @@ public final class OnSaleLoadRun implements AutoCloseable {
 
   /** Longer than a lost node takes to come back, or to be replaced, on a busy machine. */
   private static final long STANDSTILL_MILLIS = 10_000;
+
+  /** The states of a paid order after its cancellation. */
+  private static final Set<String> CANCELLED = Set.of("refund-due", "refunded");
 
   private final OnSaleOptions options;
   private final String runName;
@@ -224,7 +229,8 @@ public final class OnSaleLoadRun implements AutoCloseable {
         statistics,
         history,
         holdTokensPath,
-        queue);
+        queue,
+        options.withOrders());
   }
 
   private long holdMillis() {
@@ -289,8 +295,14 @@ public final class OnSaleLoadRun implements AutoCloseable {
       FinalSeatOwnership ownership =
           FinalSeatOwnership.read(caller, poller.venue(), options.event(), newest, timeoutMillis);
       ownership.recordInHistory(told, token, countNanos);
-      SaleVerifier.Verdict verdict =
-          SaleVerifier.verify(before, ledger.snapshot(), runName, ownership);
+      BookingLedger.Snapshot after = ledger.snapshot();
+      SaleVerifier.Verdict verdict = SaleVerifier.verify(before, after, runName, ownership);
+      if (!verdict.ok() && options.withOrders()) {
+        Set<String> changed = ordersChangedByStaff();
+        verdict =
+            SaleVerifier.verify(
+                before.without(changed), after.without(changed), runName, ownership);
+      }
       return new SaleConsistencyCount(
           before.acknowledged().size(),
           verdict.sold(),
@@ -301,6 +313,24 @@ public final class OnSaleLoadRun implements AutoCloseable {
     } catch (IOException | DecodeException | ClassCastException e) {
       throw new OnSaleException("The sale cannot be counted: " + e.getMessage(), e);
     }
+  }
+
+  /** An order that somebody refunds or exchanges in the box office is not a lost sale. */
+  private Set<String> ordersChangedByStaff() throws IOException, InterruptedException {
+    Set<String> changed = new HashSet<>();
+    String path = "/v1/events/" + options.event() + "/orders?limit=1000";
+    String next = null;
+    do {
+      JsonObject page = new JsonObject(fetch(next == null ? path : path + "&after=" + next).body());
+      for (Object item : page.getJsonArray("items")) {
+        JsonObject order = (JsonObject) item;
+        if (order.getValue("corrected") != null || CANCELLED.contains(order.getString("state"))) {
+          changed.add(order.getString("order"));
+        }
+      }
+      next = page.getString("next");
+    } while (next != null);
+    return changed;
   }
 
   public SaleProgress progress() {

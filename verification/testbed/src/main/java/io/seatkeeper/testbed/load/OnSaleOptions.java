@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed of every fan's choices
  * @param history the file for what the fans asked and saw; null for none
  * @param favour how much fans who choose favour good places, and so collide: 1 not at all
+ * @param withOrders whether fans order and pay with a test card, instead of just booking
  */
 public record OnSaleOptions(
     List<URI> urls,
@@ -33,14 +34,18 @@ public record OnSaleOptions(
     int connections,
     long seed,
     @Nullable Path history,
-    double favour) {
+    double favour,
+    boolean withOrders) {
   /** Each buyer has a connection, as browsers do. */
   public static final int ONE_EACH = 0;
 
-  static final double USUAL_FAVOUR = 2;
+  public static final double USUAL_FAVOUR = 2;
 
   public OnSaleOptions {
     urls = List.copyOf(urls);
+    if (withOrders && history != null) {
+      throw new IllegalArgumentException("a history cannot record orders");
+    }
   }
 
   public OnSaleOptions(
@@ -63,7 +68,8 @@ public record OnSaleOptions(
         connections,
         seed,
         history,
-        USUAL_FAVOUR);
+        USUAL_FAVOUR,
+        false);
   }
 
   public OnSaleOptions(
@@ -135,7 +141,8 @@ public record OnSaleOptions(
         someConnections,
         ownSeed,
         file,
-        favour);
+        favour,
+        withOrders);
   }
 
   /** One part of a whole that is shared out as evenly as it goes; at least 1. */

@@ -159,7 +159,7 @@ final class SaleVerifier {
   private void checkBookedOrders() {
     bookedByOrder.forEach(
         (order, kept) -> {
-          if (order.startsWith(run + "-")) {
+          if (order.startsWith(run + "-") || after.entries().containsKey(order)) {
             checkBookedOrder(order, kept);
           }
         });

@@ -21,6 +21,9 @@ final class SimulatedBuyer implements Runnable {
 
   private static final long LOOK_MILLIS = 100;
 
+  /** Outlasts a node's restart, but soon frees the seats of an order that was left open. */
+  private static final long PAY_MILLIS = 30_000;
+
   private final int number;
   private final String run;
   private final String event;
@@ -49,7 +52,8 @@ final class SimulatedBuyer implements Runnable {
       LoadStatistics statistics,
       HistoryRecorder history,
       String holdTokensPath,
-      @Nullable QueuePoller queue) {}
+      @Nullable QueuePoller queue,
+      boolean withOrders) {}
 
   /** A hold, with its deadline on this machine's clock. */
   private record ActiveHold(String token, List<ObjectQuantity> places, long deadlineNanos) {}
@@ -227,7 +231,11 @@ final class SimulatedBuyer implements Runnable {
     } else if (!isStillOpenAfter(held.deadlineNanos() + LATE_NANOS)) {
       return;
     }
-    book(held);
+    if (sale.withOrders()) {
+      orderAndPay(held);
+    } else {
+      book(held);
+    }
   }
 
   /** Waits until a moment; false when the sale is over before. */
@@ -255,6 +263,34 @@ final class SimulatedBuyer implements Runnable {
     sale.history()
         .endRequest(historyRequest("book", key, order, held.token(), held.places()), saw, reply);
     readProbe.maybeReadObject(held.places(), held.token(), order);
+  }
+
+  private void orderAndPay(ActiveHold held) throws InterruptedException {
+    JsonObject body = new JsonObject().put("holdToken", held.token()).put("payMillis", PAY_MILLIS);
+    FinalReply reply = postToEvent("/orders", nextKey(), body);
+    sale.statistics().recordOutcome(reply);
+    String order = parseBody(reply).getString("order", "");
+    if (order.isEmpty()) {
+      return;
+    }
+    sale.ledger().recordRequest(order, held.places());
+    String state;
+    do {
+      // The node answers a slow payment after some seconds, with the order still open.
+      reply =
+          postToEvent(
+              "/orders/" + order + "/payment", nextKey(), BuyerProfile.samplePayment(number));
+      state = parseBody(reply).getString("state", "");
+    } while (state.equals("open") && sale.pacer().sleepUnlessClosed(LOOK_MILLIS));
+    if (state.equals("confirmed") || state.equals("captured")) {
+      sale.ledger().recordOutcome(order, FinalReply.Verdict.OK);
+      sale.statistics().recordBooking(reply);
+    } else {
+      sale.statistics().recordOutcome(reply);
+      if (state.equals("failed") || state.equals("expired")) {
+        sale.ledger().recordOutcome(order, FinalReply.Verdict.FAILED);
+      }
+    }
   }
 
   private void release(ActiveHold held) throws InterruptedException {

@@ -149,7 +149,8 @@ public final class Rehearsal {
             Math.min(MAX_CONNECTIONS, options.fans()),
             options.setting().seed(),
             options.history(),
-            FAVOUR);
+            FAVOUR,
+            false);
     try (MultiEventLoadRun multiEventLoadRun = MultiEventLoadRun.open(sale, List.of(EVENT))) {
       CompletableFuture<MultiEventLoadRun.Result> result = multiEventLoadRun.start();
       if (options.payments() != null) {

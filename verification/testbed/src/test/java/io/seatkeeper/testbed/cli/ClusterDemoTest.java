@@ -50,7 +50,7 @@ class ClusterDemoTest {
 
   @Test
   void shouldSellOutAndEndWithOneLineOfJson() throws Exception {
-    int exitCode = demo(new Demo.Options(20, 1, 60, true, 0, 1, null, false)).sell(_ -> 0);
+    int exitCode = demo(new Demo.Options(20, 1, 60, true, 0, 1, null, false, false)).sell(_ -> 0);
 
     assertThat(exitCode).isEqualTo(ExitCode.OK);
     JsonObject report = new JsonObject(lines().getLast());
@@ -73,7 +73,7 @@ class ClusterDemoTest {
               : keys.poll();
         };
 
-    int exitCode = demo(new Demo.Options(20, 1, 60, false, 0, 1, null, false)).sell(typist);
+    int exitCode = demo(new Demo.Options(20, 1, 60, false, 0, 1, null, false, false)).sell(typist);
 
     assertThat(exitCode).isEqualTo(ExitCode.OK);
     assertThat(program.calls()).contains("kill n1").endsWith("serve n1");
@@ -93,7 +93,7 @@ class ClusterDemoTest {
               : 'q';
         };
 
-    int exitCode = demo(new Demo.Options(20, 1, 60, false, 1, 7, null, false)).sell(typist);
+    int exitCode = demo(new Demo.Options(20, 1, 60, false, 1, 7, null, false, false)).sell(typist);
 
     assertThat(exitCode).isEqualTo(ExitCode.OK);
     assertThat(lines()).contains("  nodes killed: 2");
