@@ -31,13 +31,15 @@ final class DemoVenue {
     this.data = new JsonObject(new String(resource("demo/venue.json"), UTF_8));
   }
 
-  /** Names the venue, unless a kept data directory already has a name. */
+  /** Sets the venue's name and look, unless a kept data directory already has a name. */
   void setProfile() throws OnSaleException, IOException, InterruptedException {
     String name = new JsonObject(setup.read("/v1/profile")).getString("name");
     if (name != null && !name.isEmpty()) {
       return;
     }
     setup.replace("/v1/profile", data.getJsonObject("profile").copy().put("logo", upload("logo")));
+    JsonObject appearance = data.getJsonObject("appearance").copy();
+    setup.replace("/v1/appearance", appearance.put("headerImage", upload("header")));
   }
 
   /** Gives the crowd's events a poster and consecutive dates. Tour dates are in their own city. */
