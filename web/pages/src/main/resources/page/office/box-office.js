@@ -319,7 +319,7 @@ export class BoxOffice extends OfficePart {
       case 'house':
         // Only who draws loads what one draws with.
         DRAWING_TABLE.need();
-        return html`${keyed(event, html`<drawing-table .desk=${this.desk} .chart=${event}></drawing-table>`)}`;
+        return html`${keyed(event, html`<drawing-table .desk=${this.desk} .chart=${event} .event=${tab}></drawing-table>`)}`;
       case 'event':
         // Another event begins anew: nothing chosen, written or asked of one may reach the other.
         return html`${keyed(event, html`<office-event .desk=${this.desk} .event=${event} .tab=${tab} .about=${about}></office-event>`)}`;

@@ -251,8 +251,8 @@ export class OfficeEvent extends OfficePart {
     switch (tab) {
       case 'map':
         return html`<div class="stack"><office-capacity .desk=${desk} .event=${event}></office-capacity>
-          <office-map .desk=${desk} .event=${event} .prices=${prices}></office-map>
-          <office-chart .desk=${desk} .event=${event} .known=${known}></office-chart></div>`;
+          <office-chart .desk=${desk} .event=${event} .known=${known}></office-chart>
+          <office-map .desk=${desk} .event=${event} .prices=${prices}></office-map></div>`;
       case 'till':
         return html`<office-till .desk=${desk} .event=${event} .evening=${evening} .about=${about} .zone=${zone} .prices=${prices}></office-till>`;
       case 'orders':
