@@ -211,10 +211,17 @@ public final class PageHandler implements Handler<HttpServerRequest> {
           request,
           ticketDocument,
           Map.of("event", ticket.get(0), "order", ticket.get(1), "ticket", ticket.get(2)));
-    } else if (theme.get().files().get(path) instanceof PageFile image) {
-      PageResponses.sendFile(request, image, origins);
     } else {
+      sendThemeImage(request, path);
+    }
+  }
+
+  private void sendThemeImage(HttpServerRequest request, String path) {
+    PageFile image = theme.get().files().get(path);
+    if (image == null) {
       PageResponses.sendText(request, 404, NOT_FOUND);
+    } else {
+      PageResponses.sendFile(request, image, origins);
     }
   }
 
