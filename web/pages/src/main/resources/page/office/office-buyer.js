@@ -11,7 +11,7 @@ const text = textsOf('orders');
 
 /** Shows and corrects an order's buyer, and resends their tickets. Fires `buyer-changed` after either. */
 export class OfficeBuyer extends OfficePart {
-  static properties = { order: { attribute: false }, buyer: { attribute: false }, zone: {}, editing: { state: true } };
+  static properties = { order: { attribute: false }, buyer: { attribute: false }, zone: {}, deleted: { attribute: false }, editing: { state: true } };
 
   static styles = [office, css`
     h3 { margin: 0; font-size: 16px; }
@@ -27,6 +27,8 @@ export class OfficeBuyer extends OfficePart {
     /** @type {import('./order-state.js').Buyer} */
     this.buyer = { name: '', mail: '', language: '' };
     this.zone = '';
+    /** Whether the order's event was deleted. */
+    this.deleted = false;
     this.editing = false;
   }
 
@@ -74,7 +76,8 @@ export class OfficeBuyer extends OfficePart {
     const { name, mail, mails } = this.buyer;
     return html`<p id="person">${name || mail ? html`<b>${name}</b> ${mail}` : text('noBuyer')}</p>
       <div class="line"><button class="plain small" id="edit-buyer" @click=${() => this.edit(true)}>${text('buyerEdit')}</button>
-        ${mails && mail && hasTickets(this.order) ? html`<button class="plain small" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button>` : nothing}</div>`;
+        ${mails && mail && hasTickets(this.order) && !this.deleted
+          ? html`<button class="plain small" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button>` : nothing}</div>`;
   }
 
   renderForm() {

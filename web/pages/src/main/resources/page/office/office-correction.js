@@ -6,12 +6,13 @@ import { balance, newPlaces } from './correction-money.js';
 import { groupBy } from './group-by.js';
 import { OfficeChoice } from './office-choice.js';
 import { WishOnce, eventPath } from './office-desk.js';
+import { statesOf } from './office-order-tickets.js';
 import './office-other-date.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money } from './office-words.js';
 import { changeOrder, correctionMessage } from './order-refund.js';
-import { kindOf, refundsByProvider } from './order-state.js';
+import { holderOf, kindOf, refundsByProvider, returnQueues } from './order-state.js';
 import { PriceList } from './price-list.js';
 import { chosenName, linesName, ticketCount } from './seat-words.js';
 import { textsOf } from './texts.js';
@@ -27,6 +28,8 @@ export class OfficeCorrection extends OfficePart {
     event: {},
     order: { attribute: false },
     preselected: { attribute: false },
+    deleted: { attribute: false },
+    queues: { state: true },
     refundNow: { state: true },
     prices: { state: true },
     returned: { state: true },
@@ -41,6 +44,7 @@ export class OfficeCorrection extends OfficePart {
     h2[tabindex]:focus-visible { outline: 0; }
     legend { margin-bottom: 10px; padding: 0; }
     .fields { max-width: 520px; }
+    .affected { overflow-wrap: anywhere; }
     #correct { white-space: normal; }
     .seats { display: grid; gap: 10px; border: 0; border-bottom: 1px solid var(--line); margin: 0; padding: 0 0 16px; min-width: 0; }
     .seats input[type='number'] { width: 84px; }
@@ -55,6 +59,9 @@ export class OfficeCorrection extends OfficePart {
     this.prices = null;
     /** The kind of ticket of which one is selected at the start. */
     this.preselected = '';
+    /** A deleted event's orders can only get a goodwill refund. */
+    this.deleted = false;
+    this.queues = returnQueues([]);
     this.refundNow = true;
     this.once = new WishOnce();
     /** @type {Map<string, number>} how many tickets of each kind go back */
@@ -70,7 +77,16 @@ export class OfficeCorrection extends OfficePart {
   connectedCallback() {
     super.connectedCallback();
     this.returned = new Map(this.preselected ? [[this.preselected, 1]] : []);
-    this.go(this.event);
+    if (!this.deleted) {
+      this.go(this.event);
+      this.loadTickets();
+    }
+  }
+
+  /** The form also works while personal data is unavailable. */
+  async loadTickets() {
+    const holders = await this.desk.get(eventPath(this.event, 'orders', this.order.order, 'holders')).catch(() => null);
+    this.queues = returnQueues(holders?.items ?? []);
   }
 
   firstUpdated() {
@@ -159,12 +175,10 @@ export class OfficeCorrection extends OfficePart {
     const clear = Number.isFinite(wish.kept) && Number.isFinite(wish.allowance);
     const nothingYet = (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
     return html`<form class="stack" id="correction" @submit=${this.change} @input=${() => this.requestUpdate()}>
-      <h2 tabindex="-1">${text('changeTitle')}: ${this.desk.names.evening(this.event)}</h2>
-      <fieldset class="seats"><legend class="label">${text('giveBack')}</legend>${this.kinds.map(([kind, lines]) => this.renderKind(kind, lines, price))}
-        ${this.kinds.some(([, lines]) => ticketCount(lines) > 1) ? html`<p class="hint">${text('standingOrder')}</p>` : nothing}</fieldset>
-      <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${this.move}> ${text('otherSeats')}</label>
-      ${this.moving ? this.renderMap() : nothing}
-      ${order.awaited ? nothing : html`<div class="fields"><label>${text('keptFee')} <input id="kept" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label>
+      <h2 tabindex="-1">${text('changeTitle')}: ${this.desk.names.evening(this.event, order.eventName)}</h2>
+      ${this.deleted ? html`<p class="notice">${text('restoreFirst')}</p>` : this.renderPlaces(price)}
+      ${order.awaited ? nothing : html`<div class="fields">
+        ${this.deleted ? nothing : html`<label>${text('keptFee')} <input id="kept" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label>`}
         <label>${text('allowance')} <input id="allowance" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label></div>`}
       ${nothingYet || !wish.refundable ? nothing : html`<label class="check"><input id="refund-now" type="checkbox" .checked=${this.refundNow}
         @change=${() => (this.refundNow = !this.refundNow)}> ${text('refundNow')}</label>`}
@@ -173,6 +187,27 @@ export class OfficeCorrection extends OfficePart {
       <div class="line"><button class="go" id="correct" ?disabled=${this.busy || nothingYet || !clear}>${
         wish.refunds && !nothingYet ? text('changeAndRefund', { amount: price(wish.back) }) : text('changeNow')}</button>
         <button type="button" class="plain" ?disabled=${this.busy} @click=${() => this.tell('corrected', null)}>${text('leaveIt')}</button></div></form>`;
+  }
+
+  /** @param {(amount: number) => string} price */
+  renderPlaces(price) {
+    return html`<fieldset class="seats"><legend class="label">${text('giveBack')}</legend>
+        ${this.kinds.map(([kind, lines]) => [this.renderKind(kind, lines, price), this.renderAffected(kind)])}
+        ${this.kinds.some(([, lines]) => ticketCount(lines) > 1) ? html`<p class="hint">${text('standingOrder')}</p>` : nothing}</fieldset>
+      <label class="check"><input id="moving" type="checkbox" .checked=${this.moving} @change=${this.move}> ${text('otherSeats')}</label>
+      ${this.moving ? this.renderMap() : nothing}`;
+  }
+
+  /**
+   * Names the tickets that go back, and warns of those that were used or passed on.
+   * @param {string} kind
+   */
+  renderAffected(kind) {
+    return this.queues.get(kind)?.slice(0, this.returned.get(kind) ?? 0).map((ticket) => {
+      const inUse = ticket.resale.status !== 'none' || ticket.scans?.at(-1)?.entered;
+      const words = inUse ? [ticket.number, ...statesOf(ticket), holderOf(ticket, null), ticket.invited] : [ticket.number];
+      return html`<p class="affected ${inUse ? 'notice warn' : 'hint'}">${words.filter(Boolean).join(' · ')}</p>`;
+    });
   }
 
   /**

@@ -207,7 +207,7 @@ export class OfficeEvent extends OfficePart {
     return html`<div class="head"><div class="title"><h1>${this.kept ? eveningName(this.kept) : this.desk.names.evening(this.event)}</h1><p class="hint">${text('past')}</p></div>
         <div><a class="button small" href="${this.path('report.xlsx')}" download="${this.event}-report.xlsx">${text('report')}</a></div></div>
       <office-deleted .desk=${this.desk} .only=${this.event} @back=${this.load}></office-deleted>
-      <office-orders ?past=${!this.kept} .desk=${this.desk} .event=${this.event} .about=${this.tab === 'orders' ? this.about : ''}></office-orders>`;
+      <office-orders deleted ?past=${!this.kept} .desk=${this.desk} .event=${this.event} .about=${this.tab === 'orders' ? this.about : ''}></office-orders>`;
   }
 
   /** What is heard is that it stands still; how long it has is read, and changes all the time. */

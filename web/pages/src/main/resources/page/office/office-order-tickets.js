@@ -1,7 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { actionMenu, menuStyle } from './action-menu.js';
-import { groupBy } from './group-by.js';
 import { language } from './language.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
@@ -89,10 +88,9 @@ export class OfficeOrderTickets extends OfficePart {
     const { order, tickets } = this;
     const returned = order.corrected?.returned ?? [];
     const lines = new Map([...returned, ...order.lines].map((line) => [kindOf(line), line]));
-    const alike = groupBy(tickets.filter(isValid), kindOf);
     return html`<section class="card stack tight"><h3>${orders('tickets')}</h3>
       <ul aria-live="polite">${tickets.length > 0
-        ? tickets.slice(0, this.shown).map((ticket) => this.renderTicket(ticket, lines.get(kindOf(ticket)), alike.get(kindOf(ticket))?.length === 1))
+        ? tickets.slice(0, this.shown).map((ticket) => this.renderTicket(ticket, lines.get(kindOf(ticket))))
         : [...order.lines.map((line) => this.renderLine(line, lineState(order))), ...returned.map((line) => this.renderLine(line, orders('givenBack')))]}</ul>
       ${this.renderMore('more-tickets', tickets.length > this.shown, async () => (this.shown *= 5))}</section>`;
   }
@@ -122,9 +120,8 @@ export class OfficeOrderTickets extends OfficePart {
   /**
    * @param {Ticket} ticket
    * @param {Line | undefined} line
-   * @param {boolean} unique whether no other valid ticket is of its kind
    */
-  renderTicket(ticket, line, unique) {
+  renderTicket(ticket, line) {
     const valid = isValid(ticket);
     const holder = valid && holderOf(ticket, this.buyer);
     return html`<li><div class="line"><div class="about">
@@ -133,16 +130,15 @@ export class OfficeOrderTickets extends OfficePart {
           <p class="hint">${[ticket.number, ...this.typeAndPrice(line)].join(' · ')}</p>
           ${holder ? html`<p class="hint">${text('heldBy', { name: holder })}</p>` : nothing}
           ${valid && ticket.invited ? html`<p class="hint">${orders('sentTo', { mail: ticket.invited })}</p>` : nothing}</div>
-        ${valid && this.changeable ? this.renderActions(ticket, Boolean(line?.total), unique) : nothing}</div>
+        ${valid && this.changeable ? this.renderActions(ticket, Boolean(line?.total)) : nothing}</div>
       ${valid && this.form?.number === ticket.number ? this.renderForm(ticket, this.form.action) : nothing}</li>`;
   }
 
   /**
    * @param {Ticket} ticket
    * @param {boolean} paid
-   * @param {boolean} unique
    */
-  renderActions(ticket, paid, unique) {
+  renderActions(ticket, paid) {
     const { number, resale: { status, returnable, transferable } } = ticket;
     const item = (/** @type {string} */ name, /** @type {string} */ label, /** @type {() => unknown} */ action) => html`
       <button class=${name} ?disabled=${this.busy} @click=${action}>${label}</button>`;
@@ -153,8 +149,7 @@ export class OfficeOrderTickets extends OfficePart {
       unused && transferable && status !== 'sent' && item('transfer', text('transfer'), () => (this.form = { number, action: 'transfer' })),
       unused && returnable && status === 'none' && item('return', text('return'), () => (this.form = { number, action: 'return' })),
     ].filter(Boolean);
-    // Among standing tickets, a refund would take one of the buyer's instead of the recipient's.
-    const refundable = status !== 'offered' && (unique || !ticket.transferredAt);
+    const refundable = ticket.returnsNext && status !== 'offered';
     return html`<div class="line actions" role="group" aria-label=${number}>
       ${refundable ? item('plain small refund', paid ? orders('refundTicket') : orders('cancelTicket'), () => this.tell('refund-ticket', kindOf(ticket))) : nothing}
       ${items.length > 0 ? actionMenu(`menu-${number}`, orders('more'), items) : nothing}</div>`;
@@ -184,7 +179,7 @@ function isValid({ cancelled, resale }) {
 }
 
 /** @param {Ticket} ticket */
-function statesOf({ cancelled, resale: { status }, scans }) {
+export function statesOf({ cancelled, resale: { status }, scans }) {
   const states = [cancelled && orders('ticketCancelled'), status !== 'none' && text(`ticket.${status}`), scans?.at(-1)?.entered && orders('checkedIn')].filter(Boolean);
   return states.length > 0 ? states : [orders('ticketValid')];
 }

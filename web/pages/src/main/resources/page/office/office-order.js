@@ -12,7 +12,7 @@ import { OfficePart, pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { paymentStyle, renderPayment } from './order-payment.js';
-import { cancellationMessage, changeOrder } from './order-refund.js';
+import { cancelOrder } from './order-refund.js';
 import { allTickets, hasTickets, orderBadge, pricesOf, refundsByProvider } from './order-state.js';
 import { eveningOf } from './order-table.js';
 import { linesName } from './seat-words.js';
@@ -34,6 +34,7 @@ export class OfficeOrder extends OfficePart {
     event: {},
     reference: {},
     zone: {},
+    deleted: { type: Boolean },
     past: { type: Boolean },
     order: { state: true },
     buyer: { state: true },
@@ -65,6 +66,8 @@ export class OfficeOrder extends OfficePart {
     this.event = '';
     this.reference = '';
     this.zone = '';
+    /** Whether the event was deleted: money can still be refunded, but there are no tickets. */
+    this.deleted = false;
     /** Whether the event was deleted permanently, which leaves only the order itself. */
     this.past = false;
     /** @type {Order | null} */
@@ -128,13 +131,7 @@ export class OfficeOrder extends OfficePart {
 
   /** @param {boolean} refunds */
   cancel(refunds) {
-    return this.attempt(async () => {
-      const step = refunds ? 'cancellation-with-refund' : 'cancellation';
-      const { order, reason } = await changeOrder(this.desk, { event: this.event, order: this.reference }, { step, body: {}, refunds });
-      this.say(`${cancellationMessage(order)} ${reason}`.trim(), order.refundDue > 0 ? 'warn' : 'good');
-      this.tell('attention-changed', null);
-      await this.load(order);
-    });
+    return this.attempt(async () => this.load(await cancelOrder(this, { event: this.event, order: this.reference }, refunds)));
   }
 
   eraseBuyer() {
@@ -178,7 +175,7 @@ export class OfficeOrder extends OfficePart {
       <div class="line ends"><div class="line title"><h2>${text('order')} ${order.order}</h2>${pill(orderBadge(order))}</div>
         ${correcting ? nothing : this.renderActions(order, changeable)}</div>
       ${correcting ? html`<office-correction class="card" .desk=${this.desk} .event=${this.event} .order=${order} .preselected=${this.returning}
-        @corrected=${this.corrected}></office-correction>` : this.renderParts(order, changeable)}</div>
+        .deleted=${this.deleted} @corrected=${this.corrected}></office-correction>` : this.renderParts(order, changeable)}</div>
       ${this.editable ? [this.renderCancellation(order), this.renderErasure()] : nothing}`;
   }
 
@@ -192,9 +189,9 @@ export class OfficeOrder extends OfficePart {
     return html`${this.editable && outstanding ? html`<office-order-balance .desk=${desk} .event=${event} .zone=${zone} .order=${order}
         @settled=${(/** @type {CustomEvent<Order>} */ { detail }) => this.load(detail)}></office-order-balance>` : nothing}
       <div class="stack parts">
-        ${buyer ? html`<office-buyer .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} @buyer-changed=${() => this.load()}></office-buyer>` : nothing}
+        ${buyer ? html`<office-buyer .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .deleted=${this.deleted} @buyer-changed=${() => this.load()}></office-buyer>` : nothing}
         <div class="stack">
-          <office-order-tickets .desk=${desk} .event=${event} .order=${order} .buyer=${buyer} .tickets=${tickets} .changeable=${changeable}
+          <office-order-tickets .desk=${desk} .event=${event} .order=${order} .buyer=${buyer} .tickets=${tickets} .changeable=${changeable && !this.deleted}
             @resale=${() => this.load()} @refund-ticket=${(/** @type {CustomEvent<string>} */ { detail }) => (this.returning = detail)}></office-order-tickets>
           ${renderPayment(order, zone)}
           ${this.past ? nothing : html`<office-order-timeline .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .tickets=${tickets}></office-order-timeline>`}</div></div>`;
@@ -209,7 +206,7 @@ export class OfficeOrder extends OfficePart {
     const erasable = this.buyer?.name || this.buyer?.mail || this.buyer?.checkout;
     return html`<div class="line actions">
       ${changeable ? html`<button class="go small" id="change" ?disabled=${this.busy} @click=${() => (this.returning = '')}>${text('changeAsk')}</button>
-        ${printTickets(this.path('tickets'), order.lines, 'button small')}` : nothing}
+        ${this.deleted ? nothing : printTickets(this.path('tickets'), order.lines, 'button small')}` : nothing}
       ${order.key ? actionMenu('order-menu', text('actions'), html`
         <a href=${order.link} target="_blank" rel="noopener">${text('buyersPage')}</a>
         ${order.payment ? html`<a id="receipt" href=${order.link.replace('?', '/receipt?')} target="_blank" rel="noopener">${text('receipt')}</a>` : nothing}

@@ -20,7 +20,7 @@ const PAGE = 50;
 
 /** An event's orders, newest first, or the page of the one that `about` names. */
 export class OfficeOrders extends OfficePart {
-  static properties = { event: {}, about: {}, zone: {}, past: { type: Boolean }, state: { state: true }, pages: { state: true } };
+  static properties = { event: {}, about: {}, zone: {}, deleted: { type: Boolean }, past: { type: Boolean }, state: { state: true }, pages: { state: true } };
 
   static styles = [office, tableStyle, css`
     .filter { display: flex; gap: 8px; align-items: center; }
@@ -31,6 +31,7 @@ export class OfficeOrders extends OfficePart {
     this.event = '';
     this.about = '';
     this.zone = '';
+    this.deleted = false;
     /** Whether the event was deleted permanently. */
     this.past = false;
     this.state = '';
@@ -62,20 +63,21 @@ export class OfficeOrders extends OfficePart {
   }
 
   render() {
-    const { desk, event, past } = this;
+    const { desk, event, deleted, past } = this;
     if (this.about) {
-      return keyed(`${event}/${this.about}/${past}`, html`<office-order ?past=${past} .desk=${desk} .event=${event} .zone=${this.zone} .reference=${this.about}></office-order>`);
+      return keyed(`${event}/${this.about}/${past}`, html`<office-order ?deleted=${deleted} ?past=${past}
+        .desk=${desk} .event=${event} .zone=${this.zone} .reference=${this.about}></office-order>`);
     }
     return html`<div class="stack"><section class="card stack">
         <div class="line ends"><h2>${text('title')}</h2><div class="line">
           <label class="filter">${text('state')} <select id="state" @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => (this.state = target.value)}>
             <option value="">${text('all')}</option>
             ${ORDER_STATES.map((state) => html`<option value=${state} ?selected=${state === this.state}>${orderWords(state).word}</option>`)}</select></label>
-          ${past ? nothing : html`<a class="button" id="to-audience" href=${eventPlace(event, 'audience')}>${text('toAudience')}</a>`}
+          ${deleted ? nothing : html`<a class="button" id="to-audience" href=${eventPlace(event, 'audience')}>${text('toAudience')}</a>`}
           <a class="button" href=${eventPath(event, 'orders.xlsx')} download="${event}-orders.xlsx">${text('spreadsheet')}</a></div></div>
         ${this.state === 'refund-due' ? html`<p class="notice"><a href="#/refunds">${text('allRefundsDue')}</a></p>` : nothing}
         ${this.renderList()}</section>
-      ${past || desk.session?.role !== 'owner' ? nothing : html`<office-guests .desk=${desk} .event=${event} @guests-booked=${() => this.load()}></office-guests>`}</div>`;
+      ${deleted || desk.session?.role !== 'owner' ? nothing : html`<office-guests .desk=${desk} .event=${event} @guests-booked=${() => this.load()}></office-guests>`}</div>`;
   }
 
   renderList() {

@@ -53,7 +53,20 @@ export function correctionMessage(before, after) {
   return refunded > 0 ? text('changedRefunded', { order, amount: price(refunded) }) : text('changed', { order });
 }
 
+/**
+ * Cancels an order, says what became of its money, and returns it.
+ * @param {import('./office-part.js').OfficePart} part
+ * @param {{event: string, order: string}} before
+ * @param {boolean} refunds
+ */
+export async function cancelOrder(part, before, refunds) {
+  const { order, reason } = await changeOrder(part.desk, before, { step: refunds ? 'cancellation-with-refund' : 'cancellation', body: {}, refunds });
+  part.say(`${cancellationMessage(order)} ${reason}`.trim(), order.refundDue > 0 ? 'warn' : 'good');
+  part.tell('attention-changed', null);
+  return order;
+}
+
 /** @param {Order} cancelled */
-export function cancellationMessage({ order, state }) {
+function cancellationMessage({ order, state }) {
   return state === 'refund-due' ? text('cancelledDue', { order }) : state === 'refunded' ? text('cancelledRefunded', { order }) : text('cancelled', { order });
 }

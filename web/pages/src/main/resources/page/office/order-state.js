@@ -1,4 +1,5 @@
 // @ts-check
+import { groupBy } from './group-by.js';
 import { isHouseMoney, money, orderWords } from './office-words.js';
 import { textsOf } from './texts.js';
 
@@ -17,7 +18,7 @@ const text = textsOf('orders');
  * }} Order
  * @typedef {{
  *   ticket: string, number: string, event: string, label: string, ticketType?: string, name: string, mail: string, invited: string,
- *   transferredAt?: string, scans?: {at: string, entrance: string, entered: boolean}[], cancelled?: boolean,
+ *   transferredAt?: string, scans?: {at: string, entrance: string, entered: boolean}[], cancelled?: boolean, returnsNext?: boolean,
  *   resale: {status: string, returnable: boolean, transferable: boolean},
  * }} Ticket
  * @typedef {{kind: string, number: number, state: string, at: string, reason: string}} Mail
@@ -78,13 +79,24 @@ export function kindOf({ event, label, ticketType }) {
 }
 
 /**
+ * The valid tickets of each kind, in the order in which the node takes them back: a correction names only a quantity.
+ * @param {Ticket[]} items as the node lists them
+ */
+export function returnQueues(items) {
+  const valid = items.filter(({ resale }) => resale.status !== 'resold');
+  return groupBy([...valid.filter(({ transferredAt }) => !transferredAt).reverse(), ...valid.filter(({ transferredAt }) => transferredAt)], kindOf);
+}
+
+/**
  * All tickets of an order, by number.
  * @param {{items: Ticket[], cancelled?: Ticket[]}} holders
  * @returns {Ticket[]}
  */
 export function allTickets({ items, cancelled = [] }) {
   const { compare } = new Intl.Collator('en', { numeric: true });
-  return [...items, ...cancelled.map((ticket) => ({ ...ticket, cancelled: true }))].sort((one, other) => compare(one.number, other.number));
+  const queues = returnQueues(items);
+  const listed = items.map((ticket) => ({ ...ticket, returnsNext: queues.get(kindOf(ticket))?.[0] === ticket }));
+  return [...listed, ...cancelled.map((ticket) => ({ ...ticket, cancelled: true }))].sort((one, other) => compare(one.number, other.number));
 }
 
 /**
