@@ -29,7 +29,7 @@ import { LaterModule } from './later-module.js';
 import { OfficeDesk } from './office-desk.js';
 import { icon, iconStyle } from './office-icons.js';
 import { WIDE_SCREEN, layout } from './office-layout.js';
-import { homeOf } from './office-navigation.js';
+import { homeOf, isReadOnly } from './office-navigation.js';
 import { OfficePart } from './office-part.js';
 import { placeHere } from './office-places.js';
 import { office } from './office-style.js';
@@ -243,7 +243,8 @@ export class BoxOffice extends OfficePart {
         <div class="line"><button class="go" id="to-live" @click=${this.logOut}>${text('toLive')}</button>
           <button class="plain" id="keep-testing" @click=${() => (this.keepsTesting = true)}>${text('keepTesting')}</button></div></section>`;
     }
-    return html`${this.renderRestore()}${this.renderView()}`;
+    const readOnly = isReadOnly(session.role, this.event ? place.tab : this.view);
+    return html`${this.renderRestore()}${readOnly ? html`<p class="notice" id="read-only">${text('readOnly')}</p>` : nothing}${this.renderView()}`;
   }
 
   renderSide(docked) {

@@ -6,6 +6,7 @@ export const WIDE_SCREEN = matchMedia('(min-width: 1120px)');
 
 /** The frame around every page of the box office. */
 export const layout = css`
+  #read-only { margin-bottom: 16px; }
   .frame { min-height: 100dvh; display: grid; grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr); }
   aside ~ .frame { margin-left: 236px; }
   aside { position: fixed; z-index: 5; inset: 0 auto 0 0; width: 236px; background: var(--panel); box-shadow: 1px 0 0 var(--line); }

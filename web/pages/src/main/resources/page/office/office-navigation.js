@@ -44,6 +44,9 @@ const ROLES = {
   till: ['owner', 'box-office'],
 };
 
+/** The pages that other roles can see, but only an owner can change. */
+const OWNER_SETTINGS = ['profile', 'keys', 'texts', 'prices', 'sale', 'rules', 'resale', 'room', 'show', 'checkout', 'dates', 'codes'];
+
 /** The page that is marked while one without a link is shown. @type {Record<string, string>} */
 export const PARENTS = { new: 'events', house: 'events', real: 'profile', cards: 'connections' };
 
@@ -53,6 +56,14 @@ export const PARENTS = { new: 'events', house: 'events', real: 'profile', cards:
  */
 export function homeOf(role) {
   return role === 'door' || role === 'box-office' ? 'shift' : 'events';
+}
+
+/**
+ * @param {string} role
+ * @param {string} page
+ */
+export function isReadOnly(role, page) {
+  return (role === 'reader' || role === 'box-office') && OWNER_SETTINGS.includes(page);
 }
 
 /** @param {string} role */

@@ -164,7 +164,7 @@ export class OfficeSearch extends OfficePart {
   renderResults({ events, moreEvents, pages, orders, names, more, failure }) {
     return html`<div class="card stack" id="results">
       ${failure ? html`<p class="notice warn" role="alert">${failure}</p>` : nothing}
-      ${!failure && events.length + orders.length === 0 ? html`<p class="hint">${text('search.none')}</p>` : nothing}
+      ${!failure && events.length + orders.length === 0 ? html`<p class="hint">${this.desk.session?.role === 'reader' ? text('search.noPeople') : text('search.none')}</p>` : nothing}
       ${events.length === 0 ? nothing : html`<div><p class="kicker">${text('events')}</p>${events.map((event) => html`
         <a class="event" href="/admin${eventPlace(event.key)}" @click=${this.reset}><b>${event.name || event.key}</b> <span class="hint">${dateOf(event) || text('noDate')}</span></a>`)}
         ${this.renderMore('more-events', moreEvents, () => this.show(2 * pages))}</div>`}

@@ -2,7 +2,7 @@
 import { eventPath } from './office-desk.js';
 import { byDate } from './office-names.js';
 
-/** Finds orders of all events by a name, an email address or a reference. */
+/** Finds orders of all events by a name, an email address, a reference or a ticket number. */
 
 /** Each takes a request. */
 const MAX_ORDERS = 25;
@@ -51,14 +51,16 @@ export function onlyMatch({ orders }, query, event) {
  */
 async function search(desk, query, first) {
   /** @type {{items: {event: string, order: string, name: string, mail: string}[]}} */
-  const { items } = await desk.post('/v1/people/search', { text: query }).catch(emptyOn(403));
+  const { items } = desk.session?.role === 'reader' ? { items: [] } : await desk.post('/v1/people/search', { text: query });
   await desk.names.learnOf(items);
   const events = [first, ...byDate(items.flatMap(({ event }) => desk.names.evenings.get(event) ?? [])).map(({ key }) => key)];
   const rank = (/** @type {string} */ event) => (events.includes(event) ? events.indexOf(event) : events.length);
   const buyers = items.toSorted((one, other) => rank(one.event) - rank(other.event));
+  // A ticket's number is its order's reference with a suffix.
+  const reference = /^(\w{4}[- ]?\w{4})(?:-\d+)?$/.exec(query)?.[1];
   /** @type {Listed[]} */
-  const read = buyers.length === 0 && /^\w{4}[- ]?\w{4}$/.test(query)
-    ? (await desk.get(`/v1/orders/${encodeURIComponent(query)}`).catch(emptyOn(404))).items
+  const read = buyers.length === 0 && reference
+    ? (await desk.get(`/v1/orders/${encodeURIComponent(reference)}`).catch(emptyIfUnknown)).items
     : await Promise.all(buyers.slice(0, MAX_ORDERS).map(({ event, order }) => desk.get(eventPath(event, 'orders', order)).catch(() => null)));
   const orders = [...new Map(read.filter(Boolean).map((order) => [order.order, order])).values()];
   if (orders.length > 0) {
@@ -69,7 +71,7 @@ async function search(desk, query, first) {
   return { orders: ofShop.items, more: ofShop.more };
 }
 
-/** @param {number} status */
-function emptyOn(status) {
-  return (/** @type {{status?: number}} */ error) => (error.status === status ? { items: [] } : Promise.reject(error));
+/** @param {{status?: number}} error */
+function emptyIfUnknown(error) {
+  return error.status === 404 ? { items: [] } : Promise.reject(error);
 }
