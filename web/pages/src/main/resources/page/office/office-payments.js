@@ -119,6 +119,7 @@ export class OfficePayments extends OfficePart {
       const named = (/** @type {number} */ sum) => ({ order: order.order, price: money(sum, now.currency, now.currencyDigits) });
       if (now.refundDue > 0) {
         this.say(text('due.toReturn', named(now.refundDue)), 'warn');
+        this.tell('attention-changed', null);
       } else if (now.corrected?.owed > 0) {
         this.say(text('due.stillOwed', named(now.corrected.owed)), 'warn');
       } else {
@@ -182,6 +183,9 @@ export class OfficePayments extends OfficePart {
   /** @param {Order} order */
   renderAct(order) {
     const { awaited, state, payment, refundDue } = order;
+    if (this.desk.session?.role === 'reader') {
+      return nothing;
+    }
     if (awaited || state === 'voided' || state === 'cancelled') {
       return html`<button class=${awaited ? 'go small' : 'plain small'} ?disabled=${this.busy} aria-label=${text('due.paidOrder', { order: order.order })}
         @click=${() => (order.corrected ? this.askAmount(order) : this.paid(order, payment))}>${awaited ? text('due.paid') : text('due.paidLate')}</button>`;

@@ -4,6 +4,8 @@ import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money, number } from './office-words.js';
+import { cancelOrder } from './order-refund.js';
+import { refundsByProvider } from './order-state.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
@@ -46,15 +48,23 @@ export class TillMoney extends OfficePart {
       const now = await this.desk.post(`/v1/tills/${this.till.till}/${what}`, { event: order.event, order: order.order, way });
       const given = what === 'payments' && way === 'cash' && this.received !== '' ? minorUnits(this.received, order.currencyDigits) - dueOf(order) : 0;
       this.received = '';
+      if (what === 'refunds' || now.refundDue > 0) {
+        this.tell('attention-changed', null);
+      }
       this.tell('paid', { order: now, given });
     });
   }
 
-  /** A paid order is cancelled first: its places are free again, and its money is due. */
+  /** An online payment goes back to its card. Any other becomes due, and is paid out here next. */
   cancel() {
     const order = /** @type {Order} */ (this.order);
     return this.attempt(async () => {
-      this.tell('changed-order', await this.desk.post(eventPath(order.event, 'orders', order.order, 'cancellation'), {}));
+      if (refundsByProvider(order)) {
+        this.tell('changed-order', await cancelOrder(this, order, true));
+      } else {
+        this.tell('changed-order', await this.desk.post(eventPath(order.event, 'orders', order.order, 'cancellation'), {}));
+        this.tell('attention-changed', null);
+      }
     });
   }
 
