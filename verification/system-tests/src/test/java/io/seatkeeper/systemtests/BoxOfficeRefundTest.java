@@ -1,0 +1,103 @@
+package io.seatkeeper.systemtests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.RequestOptions;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import io.seatkeeper.systemtests.PageVisitor.Look;
+import io.seatkeeper.testsupport.Started;
+import io.vertx.core.json.JsonObject;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Refunds of standing tickets, at the counter, and after an event was deleted. */
+@Tag("slow")
+class BoxOfficeRefundTest {
+  @Started private static Browser browser;
+  @Started private static RunningServer server;
+  private static int shows;
+
+  @AutoClose private BoxOfficeClerk clerk;
+  private SmallShow show;
+  private String order;
+
+  @BeforeEach
+  void sell() {
+    show = new SmallShow(server, "show" + ++shows);
+    show.putOnSale();
+    show.setPrices(6500);
+    order = show.buy("Floor");
+    clerk = new BoxOfficeClerk(browser, Look.LIGHT, server).logIn();
+  }
+
+  private void openAtCounter() {
+    clerk.go("event/" + show.key() + "/till/" + order);
+    clerk.fill("#till-name", show.key());
+    clerk.click("#open-till");
+  }
+
+  @Test
+  void shouldCancelTheStandingTicketWhoseButtonWasChosen() {
+    server.post(
+        show.path("/orders/" + order + "/corrections"),
+        "{'taken':[{'label':'Floor','quantity':2}]}");
+    clerk.go("event/" + show.key() + "/orders/" + order);
+    String number = clerk.find("[role=group]:has(.refund)").first().getAttribute("aria-label");
+    clerk.find(".refund").first().click();
+    assertThat(clerk.find(".affected").innerText()).isEqualTo(number);
+    clerk.click("#correct");
+
+    assertThat(clerk.find("office-order-tickets li:has-text('Cancelled')").innerText())
+        .contains(number);
+  }
+
+  @Test
+  void shouldFindAnOrderByTheNumberOfItsTicket() {
+    clerk.search(order + "-1");
+
+    assertThat(clerk.find("#order h2").innerText()).contains(order);
+  }
+
+  @Test
+  void shouldRefundAnOnlinePaymentToItsCardAtTheCounter() {
+    openAtCounter();
+    clerk.click("#cancel-to-return");
+    clerk.find(".told.good").getByText(order).waitFor();
+
+    assertThat(new JsonObject(server.get(show.path("/orders/" + order))).getString("refund"))
+        .startsWith("test_refund_");
+  }
+
+  @Test
+  void shouldStopCountingARefundThatTheCounterPaidOut() {
+    server.post(show.path("/orders/" + order + "/cancellation"), "{}");
+    openAtCounter();
+    clerk.find("#refunds-due").waitFor();
+    clerk.click("#found #cash");
+
+    clerk
+        .find("#refunds-due")
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldOfferOnlyMoneyAfterTheEventWasDeleted() {
+    RequestOptions asOwner =
+        RequestOptions.create().setHeader("Authorization", "Bearer " + server.secretKey());
+    assertThat(clerk.page().request().delete(server.url(show.path("?over=true")), asOwner).ok())
+        .isTrue();
+    clerk.go("event/" + show.key() + "/orders/" + order).find("office-order-tickets li").waitFor();
+    assertThat(clerk.find(".refund, .print").count()).isZero();
+
+    clerk.click("#change");
+    clerk.awaitText("restore the event first");
+    clerk.fill("#allowance", "3.00");
+    clerk.click("#correct");
+    clerk.awaitText(order + " has been updated, and €3.00 refunded.");
+  }
+}
