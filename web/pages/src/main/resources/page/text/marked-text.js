@@ -3,7 +3,7 @@ import { html } from 'lit';
 
 /** The little Markdown that people type: headings, lists, bold, italics and links. Everything else stays text. */
 
-const MARK = /\[([^\]\n]+)\]\(((?:https?:\/\/|mailto:)[^\s)]+)\)|(\*\*?)([^\s*](?:[^*\n]*[^\s*])?)\3|\b(https?:\/\/[^\s<>]*[^\s<>.,;:!?)"'’”]|www\.[^\s<>]*[^\s<>.,;:!?)"'’”])/g;
+const MARK = /\[([^\]\n]+)\]\(((?:https?:\/\/|mailto:)[^\s)]+)\)|(\*\*?)([^\s*](?:[^*\n]*[^\s*])?)\3|\b(https?:\/\/[^\s<>]*[^\s<>.,;:!?)"'’”]|www\.[^\s<>]*[^\s<>.,;:!?)"'’”])|[\p{L}\p{N}]\*(?!\*)/gu;
 const HEADING = /^#{1,3} +/;
 const ITEM = /^[-*] +/;
 
@@ -41,8 +41,11 @@ function renderWords(words) {
     end = found.index + all.length;
     if (stars) {
       parts.push(stars === '**' ? html`<b>${renderWords(stressed)}</b>` : html`<i>${renderWords(stressed)}</i>`);
-    } else {
+    } else if (address || bare) {
       parts.push(html`<a href=${address ?? bare.replace(/^www\./, 'https://www.')} rel="noopener" target="_blank">${name ?? bare}</a>`);
+    } else {
+      // One asterisk inside a word is text, as in "Besucher*innen" or "2*3".
+      parts.push(all);
     }
   }
   return [...parts, words.slice(end)];

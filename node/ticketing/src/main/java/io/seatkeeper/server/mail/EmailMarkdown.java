@@ -12,7 +12,9 @@ final class EmailMarkdown {
   private static final Pattern MARK =
       Pattern.compile(
           "\\[(?<name>[^\\]\\n]+)\\]\\((?<url>(?:https?://|mailto:)[^\\s)]+)\\)"
-              + "|(?<stars>\\*\\*?)(?<stressed>[^\\s*](?:[^*\\n]*[^\\s*])?)\\k<stars>"
+              // One asterisk inside a word is text, as in "Besucher*innen" or "2*3".
+              + "|(?<stars>\\*\\*|(?<![\\p{L}\\p{N}])\\*)"
+              + "(?<stressed>[^\\s*](?:[^*\\n]*[^\\s*])?)\\k<stars>"
               + "|\\b(?:https?://|www\\.)[^\\s<>]*[^\\s<>.,;:!?)\"'’”]");
   private static final Pattern HEADING = Pattern.compile("^#{1,3} +", Pattern.MULTILINE);
   private static final Pattern ITEM = Pattern.compile("^[-*] +");

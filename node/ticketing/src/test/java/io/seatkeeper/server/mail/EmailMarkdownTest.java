@@ -14,6 +14,8 @@ class EmailMarkdownTest {
           """
           **Bring** *ID*           | <strong>Bring</strong> <em>ID</em>
           2 * 3 * 4 costs $1       | 2 * 3 * 4 costs $1
+          Tänzer*innen, DJ*s       | Tänzer*innen, DJ*s
+          2*3*4 m                  | 2*3*4 m
           **<b>**                  | <strong>&lt;b&gt;</strong>
           [a](javascript:b)        | [a](javascript:b)
           [a](https://a.example/") | <a style="" href="https://a.example/&quot;">a</a>
