@@ -129,7 +129,7 @@ final class WaitingListEndpoints {
             details.show().timeZone(),
             stateName(policy.currentSettings(event)),
             service.maxQuantity(event),
-            event.venue().seatCount() > 0,
+            event.venue().objectCount() > event.venue().areaCount(),
             event.venue().categories().stream()
                 .map(each -> new ListCategory(each.key(), each.label()))
                 .toList());

@@ -58,6 +58,16 @@ class WaitingListTest {
   }
 
   @Test
+  void shouldTellSeatsFromStandingPlaces() {
+    node.open("seated", 1);
+    TestResale.openStanding(node.server(), "unseated", 5);
+
+    assertThat(node.server().get("/v1/events/seated/waiting-list").json("seated")).isEqualTo(true);
+    assertThat(node.server().get("/v1/events/unseated/waiting-list").json("seated"))
+        .isEqualTo(false);
+  }
+
+  @Test
   void shouldGiveAPositionOnlyToAConfirmedAddress() {
     TestResale resale = node.open("confirmed", 1);
     resale.sell("buyer@example.org", "A-1");
