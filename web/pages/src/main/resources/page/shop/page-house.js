@@ -113,9 +113,9 @@ export function renderLegend(where) {
   const sign = (label, drawing) =>
     html`<span><svg viewBox="0 0 14 14" aria-hidden="true">${drawing}</svg>${label}</span>`;
   return html`<div class="legend ${where}">
-    ${sign(mapText('free'), svg`<circle cx="7" cy="7" r="5.6" fill="var(--accent)"/>`)}
-    ${sign(text('wheelchair'), svg`<rect x="1.8" y="1.8" width="10.4" height="10.4" rx="3" fill="var(--accent)"/>`)}
-    ${sign(text('held'), svg`<circle cx="7" cy="7" r="4.8" fill="none" stroke="var(--accent)" stroke-width="1.7"/>`)}
+    ${sign(mapText('free'), svg`<circle cx="7" cy="7" r="5.6" fill="var(--muted)"/>`)}
+    ${sign(text('wheelchair'), svg`<rect x="1.8" y="1.8" width="10.4" height="10.4" rx="3" fill="var(--muted)"/>`)}
+    ${sign(text('held'), svg`<circle cx="7" cy="7" r="4.8" fill="none" stroke="var(--muted)" stroke-width="1.7"/>`)}
     ${sign(mapText('sold'), svg`<circle cx="7" cy="7" r="2.9" fill="var(--faint)"/>`)}
     ${sign(mapText('notForSale'), svg`<path d="M4 4l6 6M10 4l-6 6" stroke="var(--faint)" stroke-width="1.6" stroke-linecap="round"/>`)}
     ${sign(text('yours'), svg`<circle cx="7" cy="7" r="6" fill="var(--mine)"/><path d="M4.4 7.2l1.9 2 3.4-4"

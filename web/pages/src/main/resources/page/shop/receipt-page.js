@@ -7,6 +7,7 @@ import { retryAfterMillis, waitMillis } from './patience.js';
 import './receipt-recipient.js';
 import './receipt-sheet.js';
 import { texts, textsOf } from './texts.js';
+import { renderHeaderImage, renderVenue, venueStyle } from './venue-look.js';
 
 /** @typedef {import('./receipt-sheet.js').Receipts} Receipts */
 
@@ -24,14 +25,14 @@ export class ReceiptPage extends LitElement {
     failure: { state: true },
   };
 
-  static styles = css`
+  static styles = [venueStyle, css`
     :host { display: grid; min-height: 100dvh; place-items: start center; padding: clamp(8px, 5vh, 64px) 12px; }
     main { display: grid; gap: 18px; width: min(680px, 100%); }
     p { margin: 0; }
     a { color: var(--text); }
     a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
-    @media print { :host { display: block; min-height: 0; padding: 0; } receipt-recipient, language-choice, .unprinted { display: none; } }
-  `;
+    @media print { :host { display: block; min-height: 0; padding: 0; } receipt-recipient, language-choice, .venue, .unprinted { display: none; } }
+  `];
 
   constructor() {
     super();
@@ -87,7 +88,7 @@ export class ReceiptPage extends LitElement {
 
   render() {
     const { known, failure } = this;
-    return html`<main>
+    return html`<main>${renderHeaderImage()}${renderVenue()}
       ${known ? this.renderReceipts(known) : html`<p role="status">${failure || orderText('looking')}</p>`}
       <legal-links .event=${this.event}></legal-links><language-choice></language-choice></main>`;
   }
