@@ -22,6 +22,9 @@ const text = textsOf('waiting');
 
 const REFRESH_MILLIS = 30_000;
 
+/** @type {Intl.DateTimeFormatOptions} */
+const TIME_FORMAT = { weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit' };
+
 /** @type {Record<string, () => string>} */
 const FAILURES = {
   PLACES_AVAILABLE: () => text('available'),
@@ -41,13 +44,17 @@ const ENDINGS = { purchased: () => text('purchased'), expired: () => text('expir
 
 /** The page on which a fan joins an event's waiting list, sees the position, and takes up an offer. */
 export class WaitingListPage extends LitElement {
-  static properties = { event: {}, list: { state: true }, entry: { state: true }, sentTo: { state: true }, failure: { state: true }, busy: { state: true } };
+  static properties = {
+    event: {}, about: { state: true }, list: { state: true }, entry: { state: true }, sentTo: { state: true }, failure: { state: true }, busy: { state: true },
+  };
 
   static styles = [venueStyle, waitingListStyle];
 
   constructor() {
     super();
     this.event = '';
+    /** @type {{show: {startsAt?: string}, seller?: object} | null} */
+    this.about = null;
     /** @type {List | null} */
     this.list = null;
     /** @type {Entry | null} */
@@ -76,7 +83,9 @@ export class WaitingListPage extends LitElement {
 
   async load() {
     const { link } = this;
-    const [list, entry] = await Promise.all([request('GET', this.path), link && request('GET', `${link.path}?key=${link.key}`)]);
+    const [list, entry, about] = await Promise.all([request('GET', this.path), link && request('GET', `${link.path}?key=${link.key}`),
+      this.about ? null : request('GET', `/v1/events/${encodeURIComponent(this.event)}/show`)]);
+    this.about ??= about?.answer;
     this.list = list.answer ?? this.list;
     this.entry = entry?.answer ?? (entry?.code === 'UNREACHABLE' ? this.entry : null);
     this.failure = list.code || (entry?.code ?? '');
@@ -136,13 +145,14 @@ export class WaitingListPage extends LitElement {
   }
 
   render() {
-    const { list, entry, failure } = this;
+    const { about, list, entry, failure } = this;
     return html`<main>${renderHeaderImage()}${renderVenue()}<p class="quiet">${text('title')}</p>${list ? html`<h1>${list.eventName}</h1>` : nothing}
+      ${list && about?.show.startsAt ? html`<p id="starts">${timeAt(about.show.startsAt, list.timeZone, TIME_FORMAT)}</p>` : nothing}
       <div aria-live="polite">${list && entry ? this.renderEntry(list, entry) : nothing}</div>
       ${list && (!entry || (entry.status in ENDINGS && entry.status !== 'purchased')) ? this.renderJoin(list) : nothing}
       ${failure ? html`<p role="alert">${FAILURES[failure]?.() ?? text('failed')}</p>` : nothing}
       <p><a href="/e/${encodeURIComponent(this.event)}">${text('toEvent')}</a></p>
-      <legal-links .event=${this.event}></legal-links><language-choice></language-choice></main>`;
+      <legal-links .seller=${about?.seller}></legal-links><language-choice></language-choice></main>`;
   }
 
   /** @param {List} list */
@@ -153,11 +163,13 @@ export class WaitingListPage extends LitElement {
     if (this.sentTo) {
       return html`<section role="status"><h2>${text('checkMail')}</h2><p>${text('sent', { to: this.sentTo })}</p></section>`;
     }
+    const wanted = new URLSearchParams(location.hash.slice(1));
     return html`<section><p>${text('how')}</p><form @submit=${this.join}>
       <label>${text('mail')} <input id="mail" name="mail" type="email" autocomplete="email" required maxlength="254"></label>
-      <label>${text('quantity')} <select id="quantity" name="quantity">${Array.from({ length: maxQuantity }, (_, at) => html`<option>${at + 1}</option>`)}</select></label>
+      <label>${text('quantity')} <select id="quantity" name="quantity">${Array.from({ length: maxQuantity }, (_, at) => html`
+        <option ?selected=${Number(wanted.get('quantity')) === at + 1}>${at + 1}</option>`)}</select></label>
       ${categories.length > 1 ? html`<fieldset><legend>${text('categories')}</legend>${categories.map(({ category, name }) => html`
-        <label class="check"><input type="checkbox" name="category" value=${category}>${name}</label>`)}</fieldset>` : nothing}
+        <label class="check"><input type="checkbox" name="category" value=${category} ?checked=${wanted.getAll('category').includes(category)}>${name}</label>`)}</fieldset>` : nothing}
       ${seated ? html`<label class="check"><input type="checkbox" name="split">${text('split')}</label>` : nothing}
       <button class="go" id="join" ?disabled=${this.busy}>${text('join')}</button></form></section>`;
   }
@@ -187,7 +199,7 @@ export class WaitingListPage extends LitElement {
    * @param {Offer} offer
    */
   renderOffer({ timeZone }, { places, expiresAt, price }) {
-    const time = expiresAt && timeAt(expiresAt, timeZone, { weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit' });
+    const time = expiresAt && timeAt(expiresAt, timeZone, TIME_FORMAT);
     return html`<section><h2>${text('offer')}</h2>
       <ul>${(price?.lines ?? places).map(({ displayedLabel, categoryName, ticketTypeName, quantity }) => html`
         <li>${quantity} × ${[...new Set([displayedLabel, categoryName, ticketTypeName])].filter(Boolean).join(' · ')}</li>`)}</ul>

@@ -58,6 +58,20 @@ export function neighbours(chart, gone, chosen, isFree) {
  * @param {IsFree} isFree
  */
 export function bestFirst(chart, without, count, isFree) {
+  const least = bestDistances(chart, count, isFree);
+  return [...least.keys()].filter((category) => !without.includes(category))
+    .sort((one, other) => least[one] - least[other])
+    .slice(0, MOST_CATEGORIES)
+    .map((category) => chart.categories[category].key);
+}
+
+/**
+ * For each category, the distance of its best adjacent free seats; `Number.MAX_VALUE` if it has too few.
+ * @param {Chart} chart
+ * @param {number} count
+ * @param {(object: number) => boolean} isFree
+ */
+export function bestDistances(chart, count, isFree) {
   const least = chart.categories.map(() => Number.MAX_VALUE);
   for (let run = 0; run < chart.runs.length; run += 2) {
     let sum = 0;
@@ -79,10 +93,7 @@ export function bestFirst(chart, without, count, isFree) {
       }
     }
   }
-  return [...least.keys()].filter((category) => !without.includes(category))
-    .sort((one, other) => least[one] - least[other])
-    .slice(0, MOST_CATEGORIES)
-    .map((category) => chart.categories[category].key);
+  return least;
 }
 
 /**

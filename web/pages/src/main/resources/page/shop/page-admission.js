@@ -8,6 +8,7 @@ import { renderMoreTime } from './page-basket.js';
 import { renderClock } from './page-clock.js';
 import { renderCodeBox } from './page-code.js';
 import { renderDeclined, renderFeeOnce, renderFeesIncluded, renderRepriced } from './page-notes.js';
+import { renderJoinCategories } from './page-waiting-list.js';
 import { renderDetails } from './show-details.js';
 import { textsOf } from './texts.js';
 
@@ -91,6 +92,7 @@ export function renderTicketTypes(page) {
     ${shop.declined ? renderDeclined() : nothing} ${renderRepriced(shop)}
     ${prices && areas.map((area) => html`${areas.length > 1 ? html`<h3>${namesOf(chart, [area])}</h3>` : nothing}
       <ul class="tiers">${typesIn(page, area).map((type) => renderType(page, area, type))}</ul>`)}
+    ${renderJoinCategories(page)}
     ${renderFeeOnce(prices, shop.basket.sum(held.size > 0 ? held : shop.selected))}
     ${renderFeesIncluded(prices)} ${renderCodeBox(page)}</section>`;
 }

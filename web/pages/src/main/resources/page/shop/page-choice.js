@@ -2,6 +2,7 @@ import { html, nothing } from 'lit';
 import { renderCodeBox } from './page-code.js';
 import { renderLegend } from './page-house.js';
 import { renderFeesIncluded } from './page-notes.js';
+import { rest } from './page-parts.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('shop');
@@ -45,7 +46,8 @@ function renderCategories(page) {
         <i .style=${`background:${category.color}`}></i>
         <span>${category.label}<small>${left(page, index)}</small></span>
         <em>${prices?.range(category.key) ?? ''}</em></button>`;
-    })}</div>${page.shop.held.size > 0 ? nothing : renderCodeBox(page)} ${renderLegend('inline')}`;
+    })}</div>${rest.parts?.renderJoinCategories(page)}
+    ${page.shop.held.size > 0 ? nothing : renderCodeBox(page)} ${renderLegend('inline')}`;
 }
 
 function left(page, index) {

@@ -32,8 +32,13 @@ function stepOf(page) {
 }
 
 /** Whether joining the waiting list is all that this visitor can do. @param {Page} page */
-export function offersWaitingList({ soldOut, about, shop: { state, sale, closed } }) {
-  return soldOut && about?.waitingList && state === 'looking' && !sale.early && !closed && sale.state !== 'closed';
+export function offersWaitingList(page) {
+  return page.soldOut && page.shop.state === 'looking' && hasWaitingList(page);
+}
+
+/** @param {Page} page */
+export function hasWaitingList({ about, shop: { sale, closed } }) {
+  return about?.waitingList && !sale.early && !closed && sale.state !== 'closed';
 }
 
 /** Whether the ticket list stands in for the map and the basket. @param {Page} page */
@@ -47,6 +52,10 @@ function renderBest(page) {
   const { places } = search;
   const left = new Set(chart.categories.filter((_, index) => page.counts[index].free > 0).map(({ key }) => key));
   const category = search.order.find((key) => left.has(key));
+  const join = category === undefined && page.about?.waitingList && page.needRest()?.renderJoinCategories(page, true);
+  if (join) {
+    return join;
+  }
   const off = busy || shut !== '' || category === undefined;
   const price = off ? '' : bestPrice(prices, category, places);
   return html`${renderStepper(places, Math.min(MOST_SEATS, mostPlaces), (value) => search.want(value), false)}

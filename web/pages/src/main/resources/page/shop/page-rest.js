@@ -10,7 +10,7 @@ import { renderOrderStep, renderOrders } from './page-order.js';
 import { rest } from './page-parts.js';
 import { restStyle } from './page-rest-style.js';
 import { renderBought } from './page-ticket.js';
-import { renderJoin, renderWaitingList } from './page-waiting-list.js';
+import { renderJoin, renderJoinCategories, renderWaitingList, waitingListLinkStyle } from './page-waiting-list.js';
 import './seatkeeper-list.js';
 import { dialogStyle, renderDialog, renderThumbnail } from './show-dialog.js';
 
@@ -19,9 +19,9 @@ import { dialogStyle, renderDialog, renderThumbnail } from './show-dialog.js';
  * the event's description, the footer, and the demo's figures.
  */
 const parts = {
-  styles: [restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle],
+  styles: [restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle, waitingListLinkStyle],
   CardForm, dropAddress, renderBought, renderLapsed, renderOrderStep, renderOrders,
-  renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderWaitingList,
+  renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderJoinCategories, renderWaitingList,
   dialogStyle, renderDialog, renderThumbnail, renderFooter, renderFigures, renderProof, renderPulse,
 };
 
