@@ -59,6 +59,14 @@ public record CapacityOverrides(List<AreaOverride> areas) {
         .collect(Collectors.toMap(AreaOverride::label, AreaOverride::capacity));
   }
 
+  /** Drops those that the chart has superseded, so that undoing its edit does not revive them. */
+  CapacityOverrides withoutEditedIn(Venue chart) {
+    return new CapacityOverrides(
+        areas.stream()
+            .filter(area -> capacityOf(chart, area.label) == area.chartCapacity)
+            .toList());
+  }
+
   /** Returns 0 if the venue has no such standing area. */
   static int capacityOf(Venue venue, String label) {
     int object = venue.indexOf(label);

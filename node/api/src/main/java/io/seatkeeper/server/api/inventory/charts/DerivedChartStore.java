@@ -13,7 +13,6 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellCall;
@@ -68,26 +67,26 @@ final class DerivedChartStore {
   }
 
   /** Stores a venue that any event of the chart may use. */
-  ChartView storeShared(EventMetadata event, Venue venue) throws InterruptedException {
-    ChartView known = findRecent(event, venue);
+  ChartView storeShared(ChartView base, Venue venue) throws InterruptedException {
+    ChartView known = findRecent(base, venue);
     return known != null
         ? known
-        : copyToCatalogue(event, store.onPrimary(toRequest(event, venue)).version, venue);
+        : copyToCatalogue(base, store.onPrimary(toRequest(base, venue)).version, venue);
   }
 
   /** Stores a venue that must not become the latest version, which new events get. */
-  ChartView storeForEvent(EventMetadata event, Venue venue) throws InterruptedException {
-    ChartView known = findRecent(event, venue);
-    if (known != null && known.version() >= event.chartVersion()) {
+  ChartView storeForEvent(ChartView base, Venue venue) throws InterruptedException {
+    ChartView known = findRecent(base, venue);
+    if (known != null && known.version() >= base.version()) {
       return known;
     }
-    InsertedVersion inserted = insert.onPrimary(toRequest(event, venue));
-    copyToCatalogue(event, inserted.version + 1, VenueCodec.decode(inserted.latest.toBytes()));
-    return copyToCatalogue(event, inserted.version, venue);
+    InsertedVersion inserted = insert.onPrimary(toRequest(base, venue));
+    copyToCatalogue(base, inserted.version + 1, VenueCodec.decode(inserted.latest.toBytes()));
+    return copyToCatalogue(base, inserted.version, venue);
   }
 
-  private static NewVersion toRequest(EventMetadata event, Venue venue) {
-    return new NewVersion(event.workspace(), event.chart(), encode(venue));
+  private static NewVersion toRequest(ChartView base, Venue venue) {
+    return new NewVersion(base.workspace(), base.chart(), encode(venue));
   }
 
   private static Binary encode(Venue venue) {
@@ -95,9 +94,9 @@ final class DerivedChartStore {
   }
 
   /** The next request must find the version, even if this cell has not copied it yet. */
-  private ChartView copyToCatalogue(EventMetadata event, int version, Venue venue)
+  private ChartView copyToCatalogue(ChartView base, int version, Venue venue)
       throws InterruptedException {
-    ChartView derived = new ChartView(event.workspace(), event.chart(), version, venue);
+    ChartView derived = new ChartView(base.workspace(), base.chart(), version, venue);
     copyTo(shards.catalogue(), derived);
     return derived;
   }
@@ -106,11 +105,11 @@ final class DerivedChartStore {
     return shards.catalogue().read(view -> view.chart(workspace, chart, version));
   }
 
-  private @Nullable ChartView findRecent(EventMetadata event, Venue venue) {
+  private @Nullable ChartView findRecent(ChartView base, Venue venue) {
     long hash = VenueCodec.hash(venue);
-    int last = require(event.workspace(), event.chart(), 0).version();
+    int last = require(base.workspace(), base.chart(), 0).version();
     for (int version = last; version > Math.max(0, last - VERSIONS_SEARCHED); version--) {
-      ChartView known = find(event.workspace(), event.chart(), version);
+      ChartView known = find(base.workspace(), base.chart(), version);
       if (known != null
           && known.summary().objects() == venue.objectCount()
           && VenueCodec.hash(known.venue()) == hash) {

@@ -23,7 +23,9 @@ import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Moves events to another version of their chart. Objects must keep their indexes, so a drawing
@@ -36,6 +38,7 @@ public final class EventChartUpdater {
   private final CommandDispatcher dispatcher;
   private final DerivedChartStore charts;
   private final DocumentStore<CapacityOverrides> overrides;
+  private final List<ReentrantLock> locks = Stream.generate(ReentrantLock::new).limit(64).toList();
 
   EventChartUpdater(
       ShardRouter shards,
@@ -56,31 +59,60 @@ public final class EventChartUpdater {
    */
   public Reply switchVersion(RequestKey key, EventMetadata metadata, int version)
       throws InterruptedException {
-    requireChartChanges(metadata);
-    ChartView next = charts.require(metadata.workspace(), metadata.chart(), version);
-    Venue now = metadata.read((_, event) -> event.venue());
-    Map<String, Integer> capacities = carriedOver(metadata, now, next.venue());
-    boolean reindexes = !IndexPreservingVenueRevision.preservesIndexes(now, next.venue());
-    Venue venue = reindexes ? IndexPreservingVenueRevision.of(now, next.venue()) : next.venue();
-    if (!capacities.isEmpty()) {
-      next = charts.storeForEvent(metadata, CapacityOverrides.resize(venue, capacities));
-    } else if (reindexes) {
-      next = charts.storeShared(metadata, venue);
-    }
-    return submit(metadata, next, command -> new Request(command, key));
+    return changeInTurn(metadata, current -> switchFrom(current, key, metadata, version));
   }
 
   /** Switches an event to a copy of its own chart version with other capacities, by label. */
   Reply setCapacities(EventMetadata metadata, Map<String, Integer> capacities)
       throws InterruptedException {
+    return changeInTurn(metadata, current -> resize(current, metadata, capacities));
+  }
+
+  private interface ChartChange {
+    Reply apply(ChartView current) throws InterruptedException;
+  }
+
+  /** Each change derives from the event's version. From a stale one, it would undo the last. */
+  private Reply changeInTurn(EventMetadata metadata, ChartChange change)
+      throws InterruptedException {
     requireChartChanges(metadata);
-    // A copy of a stale version would undo the last change.
-    CommandDispatcher.catchUp(List.of(metadata.shard()), CATCH_UP);
-    ChartView now =
-        metadata.read(
-            (_, event) ->
-                new ChartView(
-                    event.workspace(), event.chart(), event.chartVersion(), event.venue()));
+    ReentrantLock lock = locks.get(metadata.number() % locks.size());
+    lock.lockInterruptibly();
+    try {
+      CommandDispatcher.catchUp(List.of(shards.catalogue(), metadata.shard()), CATCH_UP);
+      return change.apply(
+          metadata.read(
+              (_, event) ->
+                  new ChartView(
+                      event.workspace(), event.chart(), event.chartVersion(), event.venue())));
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private Reply switchFrom(ChartView current, RequestKey key, EventMetadata metadata, int version)
+      throws InterruptedException {
+    ChartView next = charts.require(metadata.workspace(), metadata.chart(), version);
+    Venue now = current.venue();
+    Map<String, Integer> capacities = carriedOver(metadata, now, next.venue());
+    boolean reindexes = !IndexPreservingVenueRevision.preservesIndexes(now, next.venue());
+    Venue venue = reindexes ? IndexPreservingVenueRevision.of(now, next.venue()) : next.venue();
+    if (!capacities.isEmpty()) {
+      next = charts.storeForEvent(current, CapacityOverrides.resize(venue, capacities));
+    } else if (reindexes) {
+      next = charts.storeShared(current, venue);
+    }
+    Reply reply = submit(metadata, next, command -> new Request(command, key));
+    if (!overrides.get(metadata.workspace(), metadata.key()).record().areas().isEmpty()) {
+      Venue latest = latestVenue(metadata);
+      overrides.update(
+          metadata.workspace(), metadata.key(), stored -> stored.withoutEditedIn(latest));
+    }
+    return reply;
+  }
+
+  private Reply resize(ChartView now, EventMetadata metadata, Map<String, Integer> capacities)
+      throws InterruptedException {
     capacities.keySet().forEach(label -> requireArea(now.venue(), label));
     Venue resized = CapacityOverrides.resize(now.venue(), capacities);
     // The engine decides, but a hopeless request should not leave versions behind.
@@ -90,8 +122,7 @@ public final class EventChartUpdater {
           .withObjects(conflicts)
           .toException();
     }
-    ChartView next =
-        isSameLayout(now.venue(), resized) ? now : charts.storeForEvent(metadata, resized);
+    ChartView next = isSameLayout(now.venue(), resized) ? now : charts.storeForEvent(now, resized);
     Reply reply = submit(metadata, next, Request::unkeyed);
     Venue latest = latestVenue(metadata);
     overrides.update(

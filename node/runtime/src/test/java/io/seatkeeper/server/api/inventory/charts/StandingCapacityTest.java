@@ -169,6 +169,34 @@ class StandingCapacityTest {
   }
 
   @Test
+  void shouldFollowTheChartOnceThatHasTakenOverTheCapacity() {
+    open("followed");
+    succeeded(resize("followed", "Floor", 10));
+    importChart("followed", 10, 2);
+    switchToLatest("followed");
+    importChart("followed", 8, 2);
+
+    switchToLatest("followed");
+
+    assertThat(areas("followed", "capacity")).containsExactly(8, 5);
+  }
+
+  @Test
+  void shouldKeepAllConcurrentChangesOfOneEvent() {
+    open("raced");
+    importChart("raced", 8, 4);
+
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      threads.execute(() -> succeeded(resize("raced", "Floor", 11)));
+      threads.execute(() -> succeeded(resize("raced", "Gallery", 12)));
+      threads.execute(() -> switchToLatest("raced"));
+    }
+
+    assertThat(areas("raced", "capacity")).containsExactly(11, 12);
+    assertThat(isUpToDate("raced")).isTrue();
+  }
+
+  @Test
   void shouldResizeEventsOfOneChartConcurrently() {
     importChart("busy", 8, 2);
     List<Integer> sizes = List.of(11, 12, 13, 14, 15, 16);
