@@ -100,7 +100,7 @@ final class Fan {
           run.fixture.scarceTypes().stream()
                   .anyMatch(type -> SaleConditions.remaining(run, event, type) > 0)
               && run.ledger.taken(event).stream().filter(Fixture.SCARCE::contains).count()
-                  < Fixture.SCARCE.size();
+                  < Fixture.scarce(event.capacity).size();
       Fault.require(
           "a fan can either buy or join",
           onSale

@@ -3,6 +3,7 @@ package io.seatkeeper.server.model;
 import io.seatkeeper.server.model.Ledger.Event;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * The settings that a seed chooses for its events.
@@ -27,9 +28,15 @@ record Fixture(
   static final Fixture PLAIN = new Fixture(0, 0, false, false, 0, 25, true);
   static final int PURCHASE_LIMIT = 2;
   static final String FLOOR = "Floor";
+  static final int FLOOR_CAPACITY = 2;
 
   /** The places of the second category, which sells out. */
-  static final List<String> SCARCE = List.of("C-1", "C-2", FLOOR, FLOOR);
+  static final List<String> SCARCE = scarce(FLOOR_CAPACITY);
+
+  static List<String> scarce(int capacity) {
+    return Stream.concat(Stream.of("C-1", "C-2"), Stream.generate(() -> FLOOR).limit(capacity))
+        .toList();
+  }
 
   static Fixture of(SplittableRandom random) {
     return new Fixture(

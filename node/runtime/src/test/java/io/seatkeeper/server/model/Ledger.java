@@ -48,6 +48,7 @@ final class Ledger {
     final Set<SaleConditions.Condition> conditions = EnumSet.noneOf(SaleConditions.Condition.class);
 
     long price;
+    int capacity = Fixture.FLOOR_CAPACITY;
     boolean cancelled;
     boolean hasCode;
     boolean hasAdultTier;
@@ -67,11 +68,12 @@ final class Ledger {
 
     EventSettings settings() {
       return new EventSettings(
-          price, cancelled, hasCode, hasAdultTier, starts, Set.copyOf(conditions));
+          price, capacity, cancelled, hasCode, hasAdultTier, starts, Set.copyOf(conditions));
     }
 
     void restore(EventSettings settings) {
       price = settings.price;
+      capacity = settings.capacity;
       cancelled = settings.cancelled;
       hasCode = settings.hasCode;
       hasAdultTier = settings.hasAdultTier;
@@ -96,6 +98,7 @@ final class Ledger {
   /** The part of an event that a restore takes back. */
   record EventSettings(
       long price,
+      int capacity,
       boolean cancelled,
       boolean hasCode,
       boolean hasAdultTier,

@@ -133,7 +133,7 @@ final class ModelNode implements AutoCloseable {
             "label",
             Fixture.FLOOR,
             "capacity",
-            2,
+            Fixture.FLOOR_CAPACITY,
             "categoryKey",
             2,
             "type",

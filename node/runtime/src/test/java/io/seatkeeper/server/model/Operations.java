@@ -29,6 +29,7 @@ final class Operations {
           new Operation("erase friend", 0.3, Transfers::erase),
           new Operation("scan", 0.8, Door::scan),
           new Operation("conditions", 2, SaleConditions::toggle),
+          new Operation("capacity", 1.5, Capacities::change),
           new Operation("purchase scarce", 3, ScarceSales::purchase),
           new Operation("purchase", 2, Sales::purchase));
 

@@ -126,12 +126,10 @@ final class Organiser {
   }
 
   /** Moves an event to a new version of its chart, and deletes the versions that are left over. */
-  private static void renewChart(Run run, Event event) {
+  static void renewChart(Run run, Event event) {
     String owner = event.workspace.owner();
     run.changeOnce(owner, "POST /v1/charts/{chart}", ModelNode.hall(), "hall");
     run.change(owner, "PATCH " + EVENT, JsonObject.of("chartVersion", 0), event.key);
-    JsonObject floor = JsonObject.of("label", Fixture.FLOOR, "capacity", 2);
-    put(run, event, "/capacities", JsonObject.of("areas", List.of(floor)));
     run.change(owner, "DELETE /v1/charts/{chart}/unused-versions", null, "hall");
   }
 

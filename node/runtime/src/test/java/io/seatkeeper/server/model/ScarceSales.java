@@ -69,7 +69,7 @@ final class ScarceSales {
   /** A cart without a token. */
   private static Optional<Cart> pickPlaces(Run run) {
     Event event = run.popular();
-    List<String> left = new ArrayList<>(Fixture.SCARCE);
+    List<String> left = new ArrayList<>(Fixture.scarce(event.capacity));
     run.ledger.taken(event).forEach(left::remove);
     run.ledger
         .validTickets()
@@ -251,7 +251,7 @@ final class ScarceSales {
       Fault.require(
           "valid tickets do not outnumber the places",
           valid.stream().filter(ticket::sharesPlace).count()
-              <= Math.max(1, Collections.frequency(Fixture.SCARCE, ticket.label())),
+              <= (ticket.label().equals(Fixture.FLOOR) ? ticket.event().capacity : 1),
           ticket);
       Fault.require(
           "valid tickets do not outnumber their tier",

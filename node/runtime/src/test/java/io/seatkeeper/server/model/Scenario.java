@@ -96,6 +96,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           Audience::checkTiers,
           Audience::checkDailySales,
           Audience::checkExports,
+          Capacities::check,
           ListChecks::orders,
           ListChecks::events,
           ListChecks::buyers,
