@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.admin.restore;
 
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
@@ -32,6 +34,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
         addNotice(event, "was deleted after the restore point, and is back");
       } else {
         noteChangedDetails(event);
+        noteChangedCapacities(event, end.event());
         noteCancellation(event);
         noteSentMessages(event);
       }
@@ -69,6 +72,24 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
                       .forEach(facts::add));
     }
     return facts.toString();
+  }
+
+  private void noteChangedCapacities(EventView event, EventView end) {
+    if (event.chartVersion() == end.chartVersion()) {
+      return;
+    }
+    Venue venue = event.venue();
+    for (int area = 0; area < venue.areaCount(); area++) {
+      int object = venue.objectOfArea(area);
+      VenueObject before = venue.object(object);
+      int after = end.venue().object(object).capacity();
+      if (after != before.capacity()) {
+        addNotice(
+            event,
+            "had the capacity of %s changed to %s after the restore point, and is back to %s. To keep the change, pause its sale, repeat the change, and then reconcile"
+                .formatted(before.label(), after, before.capacity()));
+      }
+    }
   }
 
   private void noteCancellation(EventView event) {

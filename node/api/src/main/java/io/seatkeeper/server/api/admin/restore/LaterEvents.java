@@ -25,6 +25,7 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
+import io.seatkeeper.server.api.inventory.charts.CapacityOverrides;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.shop.receipts.ReceiptNumbers;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
@@ -93,6 +94,7 @@ final class LaterEvents {
     if (workspace == null || chart == null || keyTaken || !ensureChart(DataDirectory.MAIN, chart)) {
       return 0;
     }
+    keepOwnCapacityFromNewEvents(event);
     String log = placeGroup(end);
     if (Workspaces.findOrNull(cluster.shard(log), event.workspace()) == null) {
       cluster.apply(log, ShardProvisioner.workspaceCopyCommand(workspace));
@@ -113,6 +115,20 @@ final class LaterEvents {
     cluster.apply(log, new SetPrices(number, event.prices()));
     copyDocuments(event, number);
     return number;
+  }
+
+  /** A version with one event's capacities must not be the latest, which new events get. */
+  private void keepOwnCapacityFromNewEvents(EventView event) throws IOException {
+    String workspace = event.workspace();
+    ChartView latest = laterCatalogue.chart(workspace, event.chart());
+    ChartView restoredLatest =
+        Objects.requireNonNull(cluster.catalogue().chart(workspace, event.chart()));
+    if (latest != null
+        && restoredLatest.version() == event.chartVersion()
+        && laterCatalogue.document(workspace, CapacityOverrides.KIND.prefix() + event.key())
+            != null) {
+      var _ = ensureChart(DataDirectory.MAIN, latest);
+    }
   }
 
   /** The shard for an event's group. */

@@ -106,6 +106,52 @@ class ClusterRestoreTest {
   }
 
   @Test
+  void shouldSayHowToApplySalesBeyondTheRestoredCapacity() throws Exception {
+    setCapacity("gala", 2);
+    scene.markRestorePoint();
+    setCapacity("gala", 5);
+    bookFloor("gala", 4);
+
+    ClusterRestore.Report report = scene.restore(false);
+
+    assertThat(scene.decide("apply").number("pending")).isEqualTo(1);
+    scene.send("PUT", "/v1/events/gala/sale/state", "{\"state\":\"paused\"}");
+    setCapacity("gala", 5);
+    assertThat(scene.decide("apply").number("pending")).isZero();
+    assertThat(report.notices()).singleElement().asString().contains("Floor", "to 5", "back to 2");
+  }
+
+  @Test
+  void shouldNotGiveNewEventsTheCapacityOfARecreatedOne() throws Exception {
+    Object chart = scene.get("/v1/events/gala").json("chart");
+    long seats = scene.get("/v1/charts/" + chart).number("seats");
+    scene.markRestorePoint();
+    scene.send("POST", "/v1/events", "{\"key\":\"gig\",\"chart\":\"%s\"}".formatted(chart));
+    setCapacity("gig", 777);
+    bookFloor("gig", 1);
+
+    scene.restore(false);
+
+    assertThat(scene.get("/v1/events/gig/capacities").body()).contains("777");
+    assertThat(scene.get("/v1/charts/" + chart).number("seats")).isEqualTo(seats);
+  }
+
+  private void setCapacity(String event, int capacity) {
+    scene.send(
+        "PUT",
+        "/v1/events/" + event + "/capacities",
+        "{\"areas\":[{\"label\":\"Floor\",\"capacity\":%d}]}".formatted(capacity));
+  }
+
+  private void bookFloor(String event, int quantity) {
+    scene.send(
+        "POST",
+        "/v1/events/" + event + "/bookings",
+        "{\"order\":\"sold\",\"objects\":[{\"label\":\"Floor\",\"quantity\":%d}]}"
+            .formatted(quantity));
+  }
+
+  @Test
   void shouldKeepTheLastOwnerKeyRevoked() throws Exception {
     scene.markRestorePoint();
     addKey("later");
