@@ -90,6 +90,10 @@ export class OfficeCapacity extends OfficePart {
     if (error.code === 'PLACES_IN_USE') {
       await this.load();
       this.rejected = error.objects;
+      this.requestUpdate();
+      // The page's Save button may be far below the field.
+      await this.updateComplete;
+      /** @type {HTMLElement | null} */ (this.renderRoot.querySelector('[aria-invalid=true]'))?.focus();
       error.message = text('capacity.notSaved');
     }
     throw error;

@@ -70,6 +70,8 @@ export class RunDialog extends LitElement {
     dialog.showModal();
     return new Promise((resolve) => {
       dialog.addEventListener('close', () => resolve(dialog.returnValue), { once: true });
+      // The browser's Back button would leave it open above another page.
+      window.addEventListener('popstate', () => resolve(''), { once: true });
     });
   }
 
