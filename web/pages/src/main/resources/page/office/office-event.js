@@ -165,7 +165,7 @@ export class OfficeEvent extends OfficePart {
       ]);
       this.past = false;
       if (this.changes === changes) {
-        Object.assign(this, { known, sale, figures, ways, mails: rule?.sends ?? true, closed: told?.bookingClosed === true, show: sameOr(this.show, told?.show), prices: sameOr(this.prices, prices), failure: '' });
+        Object.assign(this, { known, sale, figures, ways, mails: rule?.sends ?? true, ticketList: told?.ticketList, closed: told?.bookingClosed === true, show: sameOr(this.show, told?.show), prices: sameOr(this.prices, prices), failure: '' });
       }
     } catch (error) {
       this.past = error.code === 'EVENT_UNKNOWN'
@@ -248,11 +248,12 @@ export class OfficeEvent extends OfficePart {
   renderTab(tab) {
     const { desk, known, sale, prices, figures, event, about, evening } = this;
     const zone = zoneOf(sale, this.show);
+    const capacity = html`<office-capacity .desk=${desk} .event=${event}></office-capacity>`;
     switch (tab) {
       case 'map':
-        return html`<div class="stack"><office-capacity .desk=${desk} .event=${event}></office-capacity>
+        return html`<div class="stack">${this.ticketList ? capacity : nothing}
           <office-chart .desk=${desk} .event=${event} .known=${known}></office-chart>
-          <office-map .desk=${desk} .event=${event} .prices=${prices}></office-map></div>`;
+          <office-map .desk=${desk} .event=${event} .prices=${prices}></office-map>${this.ticketList ? nothing : capacity}</div>`;
       case 'till':
         return html`<office-till .desk=${desk} .event=${event} .evening=${evening} .about=${about} .zone=${zone} .prices=${prices}></office-till>`;
       case 'orders':

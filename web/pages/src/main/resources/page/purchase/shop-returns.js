@@ -11,6 +11,8 @@ export class ShopReturns {
     this.shop = shop;
     /** Whether all that was kept has been taken up. */
     this.begun = false;
+    /** Until it settles, the shop is busy and drops other actions. */
+    this.restoring = Promise.resolve();
   }
 
   /** Keeps what is the visitor's now; answers whether it outlasts a reload. */
@@ -46,7 +48,8 @@ export class ShopReturns {
     terms.useCode(kept.code || terms.presaleCode);
     terms.learned ??= terms.learn();
     if (lease.token || till.remembers) {
-      await shop.attempt(() => this.lookUp());
+      this.restoring = shop.attempt(() => this.lookUp());
+      await this.restoring;
     }
     await terms.learned;
     await shop.code.begin(kept.price);

@@ -136,12 +136,14 @@ export class SeatkeeperMap extends MapView {
 
   /** Holds what is chosen; needs a public key. Resolves with what is held. */
   async hold() {
+    await this.shop.returns.restoring;
     await this.shop.hold();
     return this.held;
   }
 
   /** Holds the best that is left. */
   async holdBest(count, category = '') {
+    await this.shop.returns.restoring;
     await this.shop.holdBest(count, category);
     return this.held;
   }

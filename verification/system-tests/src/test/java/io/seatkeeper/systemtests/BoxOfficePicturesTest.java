@@ -166,7 +166,7 @@ class BoxOfficePicturesTest {
     try (BoxOfficeClerk clerk = clerk(Look.DARK)) {
       clerk.logIn();
       clerk.find("table").getByText("Midnight Parade").waitFor();
-      clerk.find("td .part").first().waitFor();
+      clerk.find("td .bar").first().waitFor();
       clerk.checkLayout("office-events");
 
       clerk.go("event/parade/live");

@@ -53,7 +53,10 @@ class ManagersTasksTest {
 
   @Test
   void shouldFindMuellerForFridayAndMoveHerTwoSeats() {
-    field("Search orders, people and events").fill("mueller");
+    clerk
+        .page()
+        .getByRole(AriaRole.SEARCHBOX, named("Search orders, people and events"))
+        .fill("mueller");
     clerk.find("#results").getByText("Jonas Müller").waitFor();
     clerk.checkLayout("task-find");
     clerk.find("#results tr:has-text('Fri,') a").click();

@@ -133,13 +133,18 @@ class MapPackageTest {
   void shouldBeginWithTheSeatsAndTheTokenOfThePage() {
     String token = new JsonObject(server.post("/v1/hold-tokens", "{}")).getString("holdToken");
     open("index");
+    // The page asks for the hold while the map is still looking the token up.
+    ask(
+        "{ const real = fetch; const held = new Promise((go) => (window.resume = go)); window.fetch"
+            + " = (url, options) => String(url).includes('/hold-tokens/') ? held.then(() =>"
+            + " real(url, options)) : real(url, options); }");
     ask(
         "{ const next = Object.assign(document.createElement('seatkeeper-map'), { id: 'map', node:"
             + " map.node, event: map.event, publicKey: map.publicKey, selectable: true, holdToken:"
             + " '%s', startSelection: ['S-A-3', 'S-A-4'] }); map.replaceWith(next); }"
                 .formatted(token));
     await("map.selection?.length === 2");
-    ask("map.hold()");
+    ask("Promise.all([map.hold(), window.resume()]).then(() => null)");
 
     server.post(
         show.path("/bookings"), "{'holdToken':'" + token + "','objects':['S-A-3','S-A-4']}");
