@@ -341,7 +341,7 @@ public final class BuyerEndpoints {
         buyer.name(),
         buyer.mail(),
         buyer.language(),
-        formatExpiry(kept.endsWallMillis()),
+        formatExpiry(retention.erasedByWallMillis(kept)),
         shop ? buyer.mails() : null,
         buyer.checkout(),
         consents.givenAt(workspace, kept.group(), buyer.order()),

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.buyers;
 
 import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
@@ -42,8 +43,8 @@ import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates the retention period of buyers' personal data: extends it once their order is paid, and
- * adjusts it when their event is rescheduled. Runs on one node of a cluster.
+ * Updates the retention period of buyers' personal data: shortens it once their order is abandoned,
+ * and adjusts it when their event is rescheduled. Runs on one node of a cluster.
  */
 public final class BuyerRetentionTask {
   private static final long INTERVAL_MILLIS = 60_000;
@@ -97,7 +98,7 @@ public final class BuyerRetentionTask {
       documentCursor = null;
       return;
     }
-    // Its queries would force indexing, and an unpaid order's buyer is kept for days.
+    // Its queries would force indexing, and no buyer is erased meanwhile.
     if (budget.hadRushWithin(Duration.ZERO) && ++skippedRounds < MAX_SKIPPED_ROUNDS) {
       return;
     }
@@ -120,14 +121,11 @@ public final class BuyerRetentionTask {
   private void updateWorkspace(String workspace, List<DocumentKey> changed)
       throws InterruptedException {
     Checkpoint now = new Checkpoint(personalData.latestRevision(), retention.rule(workspace));
-    List<PersonalDataChange> paid = new ArrayList<>();
-    for (StoredBuyer kept : personalData.index().unpaidBuyers(workspace)) {
-      LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
-      if (found != null && found.isBought() && !personalData.fences().isFenced(kept.group())) {
-        paid.add(retainUntil(workspace, kept, retention.endWallMillis(found, true)));
-      }
-    }
-    applyInBatches(paid);
+    applyInBatches(
+        personalData.index().unpaidBuyers(workspace).stream()
+            .filter(kept -> !personalData.fences().isFenced(kept.group()))
+            .flatMap(kept -> followOrder(workspace, kept).stream())
+            .toList());
     Checkpoint before = checkpoints.get(workspace);
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
     Set<String> events = new TreeSet<>(personalData.index().eventsStoredAfter(workspace, revision));
@@ -145,6 +143,26 @@ public final class BuyerRetentionTask {
       }
     }
     checkpoints.put(workspace, now);
+  }
+
+  /** The change for a buyer whose order has been paid or abandoned. */
+  private Optional<PersonalDataChange> followOrder(String workspace, StoredBuyer kept) {
+    LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
+    if (found != null && found.isBought()) {
+      return Optional.of(retainUntil(workspace, kept, retention.endWallMillis(found, true)));
+    }
+    if (retention.erasedByWallMillis(kept) == kept.endsWallMillis()
+        || (found != null && found.order().state() == OrderState.OPEN)) {
+      return Optional.empty();
+    }
+    long since = found == null ? time.millis() : found.order().changedWallMillis();
+    StoredBuyer shorter =
+        new StoredBuyer(
+            kept.group(),
+            kept.revision(),
+            since + BuyerRetentionPolicy.UNPAID.toMillis(),
+            kept.buyer());
+    return Optional.of(PersonalDataStore.replaceBuyerChange(workspace, shorter, kept.buyer()));
   }
 
   private void updateEventRetention(String workspace, String event, long endMillis)

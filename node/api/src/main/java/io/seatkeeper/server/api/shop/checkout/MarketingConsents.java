@@ -131,7 +131,7 @@ public final class MarketingConsents {
           KIND,
           PENDING + buyer.order() + "/" + event.group(),
           PersonalDataChange.ANY_REVISION,
-          retention.endWallMillis(workspace, event.key(), false),
+          retention.endWallMillis(workspace, event.key(), true),
           consent);
     }
   }
@@ -197,7 +197,7 @@ public final class MarketingConsents {
     }
   }
 
-  /** An unverified consent stays pending for as long as its buyer is stored. */
+  /** An unpaid or unverified consent stays pending for as long as its buyer is stored. */
   private List<PersonalDataChange> confirmationChanges(PersonalDataRecord pending) {
     String workspace = pending.workspace();
     Consent consent = KIND.parse(pending);
@@ -206,11 +206,11 @@ public final class MarketingConsents {
     }
     LoadedOrder found = orders.findOrNull(workspace, consent.event, consent.order);
     StoredBuyer kept = buyerOf(workspace, consent);
-    if (found == null || kept == null || !found.isBought()) {
-      return List.of();
+    if (kept == null) {
+      return List.of(KIND.erase(workspace, pending.key(), pending.revision()));
     }
     byte[] bytes = pending.bytes().toArray();
-    if (!isVerified(found.order(), kept.buyer())) {
+    if (found == null || !found.isBought() || !isVerified(found.order(), kept.buyer())) {
       return pending.endsWallMillis() == kept.endsWallMillis()
           ? List.of()
           : List.of(

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.orders;
 
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BuyerRetentionPolicy {
   /** The retention period for an order that was not bought. */
-  static final Duration UNPAID = Duration.ofDays(2);
+  public static final Duration UNPAID = Duration.ofDays(2);
 
   /** The retention period for events without a date. */
   private static final Duration WITHOUT_DATE = Duration.ofDays(180);
@@ -82,13 +83,24 @@ public final class BuyerRetentionPolicy {
         moved);
   }
 
-  /** The end of the retention period of an order's buyer, by the last of its events. */
+  /**
+   * The end of the retention period of an order's buyer, by the last of its events. An open order
+   * counts as bought until it has ended: the cluster may stop for days right after its payment.
+   */
   public long endWallMillis(LoadedOrder order, boolean bought) {
     String workspace = order.event().workspace();
+    boolean full = bought || order.order().state() == OrderState.OPEN;
     return order.eventKeys().stream()
-        .mapToLong(event -> endWallMillis(workspace, event, bought))
+        .mapToLong(event -> endWallMillis(workspace, event, full))
         .max()
-        .orElseGet(() -> endWallMillis(workspace, order.event().key(), bought));
+        .orElseGet(() -> endWallMillis(workspace, order.event().key(), full));
+  }
+
+  /** The time by which a buyer is erased, unless they pay before. */
+  public long erasedByWallMillis(StoredBuyer kept) {
+    return kept.buyer().bought()
+        ? kept.endsWallMillis()
+        : Math.min(kept.endsWallMillis(), time.instant().plus(UNPAID).toEpochMilli());
   }
 
   /** Returns the end of retention for a buyer who is stored now. */

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.buyers;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -8,6 +9,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +49,41 @@ class BuyerRetentionTest {
     put("/v1/people/rule", "{\"days\":5}");
 
     awaitKeptUntil("2099-03-10T19:30:00Z");
+  }
+
+  @Test
+  void shouldKeepABuyerWhenDaysPassRightAfterThePayment() {
+    Opened order = shop.order("Stalls-B-1");
+    String path = storeBuyer(order);
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+
+    server.advance(Duration.ofDays(3));
+    put("/v1/people/rule", "{\"days\":30}");
+
+    assertThat(succeeded(server.get(path)).json("name")).isEqualTo("Grace");
+  }
+
+  @Test
+  void shouldEraseTheBuyerOfAnAbandonedOrder() {
+    String path = storeBuyer(shop.order("Stalls-B-1"));
+    Instant stored = server.time().instant();
+
+    server.advanceUntil(
+        "the buyer is erased",
+        Duration.ofHours(12),
+        () -> {
+          // Records expire when the log applies an entry.
+          put("/v1/people/rule", "{\"days\":30}");
+          return "".equals(succeeded(server.get(path)).json("name"));
+        });
+
+    assertThat(server.time().instant()).isBefore(stored.plus(Duration.ofDays(5)));
+  }
+
+  private String storeBuyer(Opened order) {
+    String path = shop.path("/orders/" + order.order() + "/buyer");
+    put(path, "{\"name\":\"Grace\",\"mail\":\"\"}");
+    return path;
   }
 
   private void put(String path, String body) {
