@@ -101,6 +101,11 @@ final class MeaningMutations {
         .filter(spot -> WRONG_BY_FIELD.containsKey(spot.field()))
         // The organiser chooses the keys and labels of questions.
         .filter(_ -> !sample.route().template().endsWith("/checkout"))
+        // 11 exceeds the area for an allotment, but is a valid capacity for the area itself.
+        .filter(
+            spot ->
+                !spot.field().equals("capacity")
+                    || !sample.route().template().endsWith("/capacities"))
         // A phone at a door says which version it has, and gets the newest.
         .filter(
             spot ->
