@@ -80,6 +80,7 @@ export class OfficeBooks extends OfficePart {
     const receipts = event ? eventPath(event, 'receipts.xlsx') : month && `/v1/receipts.xlsx?month=${month}`;
     return html`<div class="stack">
       <div class="printed"><h1>${text('title')}: ${event ? this.evening : `${day(this.from)} – ${day(this.until)}`}</h1><p>${this.house}</p></div>
+      ${event ? nothing : html`<h1 class="unprinted">${text('title')}</h1>`}
       <section class="card line ends choice">${event ? html`<div><h2>${text('title')}</h2><p class="hint">${text('ofEvening')}</p></div>` : this.renderDays()}
         <div class="line"><button class="go" id="print" ?disabled=${!settlement} @click=${() => window.print()}>${text('print')}</button>
           <a class="button" id="settlement-sheet" href=${this.path('.xlsx')} download>${text('workbook')}</a>
@@ -93,7 +94,7 @@ export class OfficeBooks extends OfficePart {
   renderDays() {
     const day = (/** @type {'from' | 'until'} */ name, /** @type {string} */ words) => html`<label>${words}
       <input id=${name} type="date" required .value=${this[name]} @change=${(/** @type {any} */ { target }) => (this[name] = target.value)}></label>`;
-    return html`<div class="line"><h1 class="unseen">${text('title')}</h1>
+    return html`<div class="line">
       <label>${text('period')} <select id="month" @change=${(/** @type {any} */ { target }) => this.choose(target.value)}>
         ${lastMonths().map((month) => html`<option value=${month} ?selected=${month === this.month}>${timeAt(`${month}-01`, 'UTC', { month: 'long', year: 'numeric' })}</option>`)}
         <option value="">${text('otherDays')}</option></select></label>

@@ -5,6 +5,7 @@ import { loadCurrencies, renderCurrencySelect } from './currency-select.js';
 import './office-capacity.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import './office-taxes.js';
 import { PriceForm } from './price-form.js';
@@ -26,7 +27,7 @@ const MAX_TYPES = 32;
 /** The page *Tickets and prices*: capacity, ticket types, fees, taxes, and the slotted payment methods. */
 export class OfficePrices extends OfficePart {
   static properties = {
-    event: {}, zone: {}, prices: { attribute: false },
+    event: {}, zone: {}, unfolded: {}, prices: { attribute: false },
     chart: { state: true }, taxes: { state: true }, form: { state: true }, overtaken: { state: true }, error: { state: true },
   };
 
@@ -44,6 +45,8 @@ export class OfficePrices extends OfficePart {
     super();
     this.event = '';
     this.zone = 'UTC';
+    /** Whether the address leads to the taxes and payment methods. */
+    this.unfolded = false;
     /** @type {PriceDocument | null} */
     this.prices = null;
     /** @type {{categories: Category[], used: Set<number>} | null} */
@@ -92,6 +95,13 @@ export class OfficePrices extends OfficePart {
       this.form.context.taxes = this.taxes;
     } else if (repriced || ['chart', 'taxes', 'zone'].some((name) => changed.has(name))) {
       this.reset(this.prices);
+    }
+  }
+
+  /** @param {Map<string, any>} changed */
+  updated(changed) {
+    if (this.unfolded && changed.has('form') && !changed.get('form')) {
+      this.renderRoot.querySelector('#payment-settings')?.scrollIntoView();
     }
   }
 
@@ -165,7 +175,7 @@ export class OfficePrices extends OfficePart {
           <label class="check"><input id="free" type="checkbox" .checked=${form.free} @input=${(/** @type {any} */ { target }) => (form.free = target.checked)}> ${text('allFree')}</label></div>
         ${form.free ? html`<p class="card hint">${text('types.freeHint')}</p>` : html`${this.renderTypes(form)}${this.renderFees(form)}`}
         <button hidden></button></form>
-      <details id="payment-settings"><summary class="card">${text('types.payment')}</summary>
+      <details id="payment-settings" ?open=${this.unfolded}><summary class="card">${text('types.payment')}</summary>
         <div class="columns" @input=${this.keepOpen}>${prices.ticketTypes.length === 0 ? nothing : html`<office-taxes .desk=${desk} .event=${event} .types=${prices.ticketTypes} .taxes=${this.taxes}
         @taxes=${(/** @type {CustomEvent} */ { detail }) => (this.taxes = detail)}></office-taxes>`}<slot></slot></div></details>
       <div class="save stack tight">
@@ -183,7 +193,8 @@ export class OfficePrices extends OfficePart {
       ${isOnTop(this.taxes) ? html`<p class="hint" id="net">${text('netPrices')}</p>` : nothing}
       ${repeat(form.types, (type) => type.key || type,
         (type) => renderTicketType(form, type, { categories, availability: availability.get(type.key), remove: () => this.removeType(type) }))}
-      <div class="line ends"><button type="button" class="plain" id="add-type" ?disabled=${form.types.length >= MAX_TYPES} @click=${this.addType}>+ ${text('types.add')}</button>
+      <div class="line ends"><div class="line"><button type="button" class="plain" id="add-type" ?disabled=${form.types.length >= MAX_TYPES} @click=${this.addType}>+ ${text('types.add')}</button>
+        ${this.desk.session?.role === 'owner' ? html`<a href=${eventPlace(this.event, 'codes')}>${text('tab.codes')}</a>` : nothing}</div>
         ${Number.isFinite(form.totalQuantity) ? html`<p class="hint">${text('types.total', { count: form.totalQuantity })}</p>` : nothing}</div>`;
   }
 

@@ -51,7 +51,7 @@ export class OverviewChecklist extends OfficePart {
     const required = requirementsOf({ dated, priced, real: true, seller, payable, mails });
     return [
       ...required.filter(({ what }) => what !== 'payment'),
-      ...priced ? [{ what: 'tax', step: 'prices', met: taxed, place: undefined }] : [],
+      ...priced ? [{ what: 'tax', step: 'prices', met: taxed, place: eventPlace(this.event, 'prices', 'payment') }] : [],
       { what: 'live', step: '', met: live, place: '#/real' },
       ...required.filter(({ what }) => what === 'payment'),
       { what: 'sale', step: 'sale', met: !draft, place: undefined },

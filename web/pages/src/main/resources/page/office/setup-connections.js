@@ -74,7 +74,7 @@ export class SetupConnections extends OfficePart {
       return nothing;
     }
     const live = this.desk.session.mode === 'live';
-    return html`<div class="stack"><h1 class="unseen">${text('connections')}</h1>
+    return html`<div class="stack"><h1>${text('connections')}</h1>
       ${state.real && !live ? html`<p class="notice">${text('realElsewhere')}</p>` : nothing}
       <div class="columns"><div class="stack">${this.renderAddress(state.address)} ${this.renderCards(state, live)}</div>
         <setup-mail .desk=${this.desk} .mail=${state.mail}></setup-mail></div>

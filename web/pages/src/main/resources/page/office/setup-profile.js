@@ -37,14 +37,14 @@ export class SetupProfile extends OfficePart {
 
   render() {
     const { profile } = this;
-    return !profile ? nothing : html`<h1 class="unseen">${text('profile')}</h1><div class="columns">
-      <form class="card stack work" @submit=${this.save}><div><h2>${text('profile')}</h2><p class="hint">${text('profileHint')}</p></div>
+    return !profile ? nothing : html`<div class="stack"><h1>${text('profile')}</h1><div class="columns">
+      <form class="card stack work" @submit=${this.save}><p class="hint">${text('profileHint')}</p>
         <label>${text('houseName')} <input name="name" id="house-name" maxlength="200" .value=${profile.name ?? ''}></label>
         <label>${text('country')} <select name="country"><option value=""></option>
           ${countries().map(([code, called]) => html`<option value=${code} ?selected=${code === profile.country}>${called}</option>`)}</select></label>
         ${this.desk.session.role === 'owner' ? html`<a href="#/appearance">${text('appearance.link')}</a>` : nothing}
         <div><button class="go" id="save-profile" ?disabled=${this.busy}>${text('save')}</button></div></form>
-      <office-seller .desk=${this.desk}></office-seller></div>`;
+      <office-seller .desk=${this.desk}></office-seller></div></div>`;
   }
 }
 

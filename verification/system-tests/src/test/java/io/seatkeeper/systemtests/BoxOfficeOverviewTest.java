@@ -85,7 +85,7 @@ class BoxOfficeOverviewTest {
     clerk.go("event/tempest").find("#checklist").waitFor();
 
     assertThat(clerk.find("#checklist a:not(.done)").allInnerTexts())
-        .containsExactly("Set up email", "Set the tax rate", "Go live", "Set up card payments");
+        .containsExactly("Set up email", "Set the tax rate", "Go live", "Set up payments");
   }
 
   @Test
