@@ -14,7 +14,7 @@ const PREFIX = 'seatkeeper:basket:';
  * @typedef {{order: string, key: string, until?: number}} Name
  */
 /**
- * @typedef {{types?: any[], opening?: import('./till.js').Opening | null, order?: Name | null, asked?: boolean, token?: string, paid?: Name[]}} Till
+ * @typedef {{types?: any[], opening?: import('./till.js').Opening | null, order?: Name | null, asked?: boolean, methods?: string[], token?: string, paid?: Name[]}} Till
  * @typedef {{token?: string, held?: any[], code?: string, price?: string, till?: Till}} Kept
  * @typedef {import('./shop.js').Shop} Shop
  */

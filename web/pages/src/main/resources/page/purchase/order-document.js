@@ -10,6 +10,7 @@
  *   order: string, key: string, link: string, state: string, event: string, eventName: string, remainingMillis: number,
  *   lines: Line[], orderFee: number, total: number, currency: string, currencyDigits: number, saved?: number, code?: string,
  *   awaited?: object, corrected?: object, approval?: string, paymentLine?: import('./pay-line.js').PaymentLine,
+ *   paymentMethod?: {method: string, name: string, late: boolean},
  * }} Order
  */
 

@@ -6,7 +6,7 @@ import { Refusal } from './shop-desk.js';
 
 /**
  * @typedef {import('./order-document.js').Order} Order
- * @typedef {{leastMillis: number, token(): Promise<string>, approve(secret: string): Promise<void>}} Cards the provider's form
+ * @typedef {{leastMillis: number, token(): Promise<string>, methods(): string[] | undefined, approve(secret: string): Promise<void>}} Cards the provider's form
  */
 
 /** These may come from the log of personal data alone, which must not stop a sale. */
@@ -14,7 +14,7 @@ const LOG_FAILURES = new Set(['UNAVAILABLE', 'OUTCOME_UNKNOWN']);
 
 /**
  * Pays an order, and asks until it is open no more: the payment may stand in line, and the bank may want to see the buyer.
- * Answers with what the order has become.
+ * Returns the order, which is still open if its buyer has not finished at a bank's or wallet's site.
  * @param {import('./event-desk.js').EventDesk} desk
  * @param {Order} asked
  * @param {object} means a card or a way, and the buyer, as the API asks for them
@@ -49,7 +49,7 @@ export async function payUntilAnswered(desk, asked, means, till) {
     let order = await pay().catch(paySeparately);
     // The buyer is stored by now.
     delete body.buyer;
-    while (order.state === 'open') {
+    while (order.state === 'open' && !(order.paymentMethod && (body.approval || !order.approval))) {
       till.waits(order);
       if (order.approval) {
         await till.cards?.approve(order.approval);

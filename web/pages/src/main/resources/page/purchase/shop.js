@@ -6,7 +6,7 @@ import { KeptSeats } from './kept-seats.js';
 import { Lease } from './lease.js';
 import { bestFirst } from './map-neighbours.js';
 import { namesOf } from './map-words.js';
-import { isPaid } from './order-document.js';
+import { isPaid, pathWithKey } from './order-document.js';
 import { PriceWatch } from './price-watch.js';
 import { STATES, stateOf } from './purchase-states.js';
 import { SaleClock } from './sale-clock.js';
@@ -335,8 +335,14 @@ export class Shop extends EventTarget {
     if (order.state === 'failed') {
       this.keep();
       await this.lease.recall();
-      this.declined = this.held.size > 0;
-      this.say(this.declined ? text('declinedHeld') : text('declinedOver'), 'warn');
+      if (order.paymentMethod) {
+        // The redirect has discarded what the buyer typed.
+        this.person ??= await this.desk.read(pathWithKey(order).replace('?', '/buyer?'), 1) ?? undefined;
+        this.say(text('paymentNotCompleted'), 'warn');
+      } else {
+        this.declined = this.held.size > 0;
+        this.say(this.declined ? text('declinedHeld') : text('declinedOver'), 'warn');
+      }
     } else {
       this.lease.forget();
       this.say(endingOf(order), isPaid(order) ? 'good' : 'warn');

@@ -63,6 +63,8 @@ export class Till {
     this.ways = new WayChoice();
     /** What stands for the card with which the open order is paid; empty for a test card. */
     this.token = '';
+    /** The other methods in the form that made the token. @type {string[] | undefined} */
+    this.methods = undefined;
     this.paying = false;
     /** Whether the open order was paid for, and nobody has said what came of it. */
     this.asked = false;
@@ -154,7 +156,9 @@ export class Till {
     this.paying = true;
     try {
       const order = this.order?.state === 'open' ? this.order : await this.openOrder(wish);
-      if (order.total > 0 && !ways.card) {
+      if (order.paymentMethod) {
+        await this.settle(order, {});
+      } else if (order.total > 0 && !ways.card) {
         await this.settle(order, { way: ways.chosen.way, buyer });
       } else if (this.endsSoon) {
         throw new Refusal(409, { code: 'ORDER_ENDS_SOON' });
@@ -170,7 +174,8 @@ export class Till {
         this.order = known;
         requireTime(known);
         this.token = await token;
-        await this.settle(known, { card: { number: this.token }, buyer });
+        this.methods = cards.methods();
+        await this.settle(known, { card: { number: this.token, methods: this.methods }, buyer });
       } else {
         await this.settle(order, number ? { card: { number }, buyer } : { buyer });
       }
@@ -188,8 +193,12 @@ export class Till {
     this.asked = true;
     this.listener.changed();
     try {
-      await this.became(await payUntilAnswered(this.desk, order, means, this));
+      await this.take(await payUntilAnswered(this.desk, order, means, this));
     } catch (error) {
+      if (this.methods) {
+        // The organiser may have disabled one.
+        await this.ways.learn(this.desk);
+      }
       this.asked = asked || (error instanceof Refusal && error.unknown);
       this.listener.changed();
       this.follow();
@@ -205,6 +214,11 @@ export class Till {
     this.order = order;
     this.clock.start(order.remainingMillis);
     this.listener.changed();
+  }
+
+  /** @param {Order} order */
+  take(order) {
+    return order.state === 'open' ? this.opened(order, true) : this.became(order);
   }
 
   /** Takes what an order has become that is open no more. @param {Order} order */
@@ -298,6 +312,7 @@ export class Till {
       order: this.order ? name(this.order) : this.unseen.order,
       asked: this.asked,
       token: this.token,
+      methods: this.methods,
       paid: [...this.paid.map(name), ...this.unseen.paid],
     };
   }
@@ -306,8 +321,8 @@ export class Till {
    * Takes the names of what this tab had ordered; begin() looks them up.
    * @param {import('./kept-basket.js').Till} kept
    */
-  remember({ opening = null, order = null, asked = false, token = '', paid = [] }) {
-    Object.assign(this, { opening, order: null, asked, token, paid: [], unseen: { order, paid } });
+  remember({ opening = null, order = null, asked = false, token = '', methods, paid = [] }) {
+    Object.assign(this, { opening, order: null, asked, token, methods, paid: [], unseen: { order, paid } });
   }
 
   /** Has begin() look up the open order once more. */
@@ -350,9 +365,9 @@ export class Till {
   async resume(order) {
     if (order?.state === 'open') {
       this.opened(order, this.asked);
-      if (this.asked && this.token && this.cards) {
+      if (this.asked && this.token && this.cards && !order.paymentMethod) {
         // The bank has sent the buyer back: the payment goes on with the same card. The order is followed if that fails.
-        this.settle(order, { card: { number: this.token } }).catch(() => {});
+        this.settle(order, { card: { number: this.token, methods: this.methods } }).catch(() => {});
       }
     } else if (order) {
       await this.became(order);

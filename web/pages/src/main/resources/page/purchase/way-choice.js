@@ -1,7 +1,8 @@
 // @ts-check
 
 /**
- * @typedef {{way: string, until?: string}} Offered
+ * @typedef {{method: string, name: string, maxAmount?: number}} Method
+ * @typedef {{way: string, until?: string, methods?: Method[]}} Offered
  * @typedef {{name?: string, terms?: string, privacy?: string, imprint?: string, contact?: string}} Seller
  * @typedef {{key: string, label: string, type: string, options?: string[], required?: boolean}} Question
  * @typedef {{limitByMail?: boolean, requiresTerms?: boolean, asksMarketingConsent?: boolean, questions?: Question[]}} Checkout

@@ -5,8 +5,8 @@ import { Refusal } from './shop-desk.js';
 import { textsOf } from './texts.js';
 
 /**
- * @typedef {{order: string, total: number, currency: string}} Payable
- * @typedef {{submit(): Promise<{error?: {message?: string}}>, create(kind: 'payment'): {mount(place: Element): void}}} Elements
+ * @typedef {{order: string, total: number, currency: string, link?: string}} Payable
+ * @typedef {{submit(): Promise<{error?: {message?: string}}>, create(kind: 'payment'): {mount(place: Element): void, on(type: string, listener: () => void): void}}} Elements
  * @typedef {{
  *   elements(options: object): Elements,
  *   createConfirmationToken(options: object): Promise<{confirmationToken?: {id: string}, error?: {message?: string}}>,
@@ -20,7 +20,7 @@ const LOAD_MILLIS = 15_000;
 const WITH_DECIMALS = new Set(['ISK', 'UGX']);
 const WHOLE = new Set(['MGA']);
 
-/** Takes a card by the provider's own form: neither this page nor the node sees it. */
+/** The provider's payment form. Neither this page nor the node sees what the buyer enters. */
 export class CardForm {
   /**
    * @param {HTMLElement} page whose slot `card` shows the form: Stripe's does not work in a shadow root
@@ -31,7 +31,12 @@ export class CardForm {
     this.page = page;
     this.key = key;
     this.script = script;
-    this.order = '';
+    /** Identifies the options of the form that is shown. */
+    this.shown = '';
+    /** Its methods other than cards. @type {string[] | undefined} */
+    this.methods = undefined;
+    this.cardsOnly = false;
+    this.orderPage = '';
     /** @type {Promise<Stripe> | null} */
     this.loading = null;
     /** @type {Elements | null} */
@@ -59,15 +64,25 @@ export class CardForm {
 
   /**
    * Shows the form for an order, once; its options must be those of the node's own request.
-   * @param {Payable} order
+   * @param {Payable} payable
+   * @param {import('./way-choice.js').Offered[] | null} ways
    */
-  async show({ order, total, currency }) {
-    if (this.order === order) {
+  async show(payable, ways = null) {
+    const { order, total, currency, link = '' } = payable;
+    const methods = (this.cardsOnly ? [] : ways ?? []).flatMap((way) => way.methods ?? []).filter(({ maxAmount = total }) => total <= maxAmount).map(({ method }) => method);
+    const shown = [order, ...methods].join();
+    if (this.shown === shown) {
       return;
     }
-    this.order = order;
+    this.shown = shown;
+    this.elements = null;
+    this.methods = methods.length > 0 ? methods : undefined;
+    this.orderPage = link;
     this.page.querySelector(':scope > [slot="card"]')?.remove();
     const stripe = await this.load();
+    if (this.shown !== shown) {
+      return;
+    }
     const place = document.createElement('div');
     place.slot = 'card';
     this.page.append(place);
@@ -77,11 +92,17 @@ export class CardForm {
       mode: 'payment',
       amount,
       currency: currency.toLowerCase(),
-      captureMethod: 'manual',
-      paymentMethodTypes: ['card'],
+      captureMethod: this.methods ? 'automatic' : 'manual',
+      paymentMethodTypes: ['card', ...methods],
       appearance: { theme: dark ? 'night' : 'stripe' },
     });
-    this.elements.create('payment').mount(place);
+    const element = this.elements.create('payment');
+    // A method that the account has lost must not keep buyers from paying by card.
+    element.on('loaderror', () => {
+      this.cardsOnly = true;
+      this.show(payable);
+    });
+    element.mount(place);
   }
 
   /** A single-use token for the card. Call it before awaiting anything: Apple Pay opens only during the buyer's click. */
@@ -92,9 +113,11 @@ export class CardForm {
     }
     const checked = await elements.submit();
     const stripe = await this.load();
+    // The order's page works in any browser, and is not behind the waiting room.
+    const returnUrl = this.methods ? new URL(this.orderPage, location.href).href : location.href;
     const { confirmationToken: made, error } = checked.error
       ? { confirmationToken: undefined, ...checked }
-      : await stripe.createConfirmationToken({ elements, params: { return_url: location.href } });
+      : await stripe.createConfirmationToken({ elements, params: { return_url: returnUrl } });
     if (!made) {
       throw new Refusal(400, { detail: error?.message ?? text('declined') });
     }
@@ -107,6 +130,8 @@ export class CardForm {
    */
   async approve(secret) {
     const stripe = await this.load();
-    await stripe.handleNextAction({ clientSecret: secret }).catch(() => undefined);
+    // After a redirect, Back can restore this page with Stripe's promise still pending.
+    const restored = new Promise((resolve) => addEventListener('pageshow', ({ persisted }) => persisted && resolve(null)));
+    await Promise.race([restored, stripe.handleNextAction({ clientSecret: secret }).catch(() => undefined)]);
   }
 }

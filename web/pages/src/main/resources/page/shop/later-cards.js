@@ -23,7 +23,8 @@ export function laterCards(make) {
   dropBankWords();
   return {
     leastMillis: LEAST_MILLIS,
-    show: async (/** @type {import('./card-form.js').Payable} */ order) => (await form()).show(order),
+    show: async (/** @type {import('./card-form.js').Payable} */ order, /** @type {import('./way-choice.js').Offered[] | null} */ ways) => (await form()).show(order, ways),
+    methods: () => loaded?.methods,
     token: async () => (loaded ?? await form()).token(),
     approve: async (/** @type {string} */ secret) => (await form()).approve(secret),
   };

@@ -3,6 +3,7 @@ import { DifferenceTill } from './difference-till.js';
 import { CalledOff } from './called-off.js';
 import { fetchEarly, prefetch } from './early-answers.js';
 import './language-choice.js';
+import { dropBankWords } from './later-cards.js';
 import './legal-links.js';
 import './reservation-cancel.js';
 import './mail-confirmation.js';
@@ -26,6 +27,7 @@ const ticketText = textsOf('ticket');
 
 /** What stands below the tickets waits for them so long: they would push it away under a finger. */
 const TICKETS_MILLIS = 2000;
+const ASK_SOON_MILLIS = 1000;
 const ASK_AGAIN_MILLIS = 5000;
 const ASK_CALMLY_MILLIS = 10_000;
 
@@ -74,6 +76,9 @@ export class OrderPage extends LitElement {
 
   connectedCallback() {
     super.connectedCallback();
+    /** Whether a bank or wallet has sent the buyer here. */
+    this.returned = new URLSearchParams(location.search).has('payment_intent');
+    dropBankWords();
     // A live sale without a card form has only test cards to offer.
     this.till = this.key && (this.cardScript || this.key.startsWith('pk_test_')) ? new DifferenceTill(this, this.key, this.cardKey, this.cardScript) : null;
     prefetch(`/v1/events/${encodeURIComponent(this.event)}`, { sale: '/sale', show: '/show', taxes: '/taxes' }, fetchForOffline);
@@ -98,6 +103,13 @@ export class OrderPage extends LitElement {
     if (response?.ok && document) {
       this.take(document);
       again = ENDED.has(document.state) ? 0 : document.state === 'captured' || document.awaited ? ASK_CALMLY_MILLIS : ASK_AGAIN_MILLIS;
+      if (this.returned && again === ASK_AGAIN_MILLIS && performance.now() - this.knownAt < ASK_CALMLY_MILLIS) {
+        again = ASK_SOON_MILLIS;
+      }
+      if (this.returned && document.state === 'open' && !document.paymentMethod) {
+        // The event's page finishes a card payment after 3-D Secure.
+        location.replace(`/e/${encodeURIComponent(document.event)}`);
+      }
     } else if (response && response.status < 500 && response.status !== 429) {
       this.failure = response.status === 404
         ? text('noSuchOrder')
@@ -160,7 +172,7 @@ export class OrderPage extends LitElement {
   renderOrder(known) {
     // Who still has to pay for other seats is not told that all is paid.
     const [title, means] = known.awaited ? [text('toBePaid'), text('toBePaidMeans')]
-      : stateWords(known.corrected?.owed > 0 ? 'confirmed' : known.state);
+      : stateWords(known.corrected?.owed > 0 ? 'confirmed' : known.state, known.paymentMethod);
     const booked = GOOD.has(known.state) && !known.awaited;
     const passedOn = booked && this.tickets?.tickets.length === 0 && this.tickets.transferred > 0;
     const coming = booked && !this.eventGone && this.tickets === undefined && performance.now() - this.knownAt < TICKETS_MILLIS;
@@ -171,6 +183,7 @@ export class OrderPage extends LitElement {
       ${this.about && !this.tickets?.tickets.length && known.lines.every(({ event }) => event === this.event) ? html`<p class="event" id="when">${summaryOf(this.about.show)}</p>` : nothing}
       <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${title}</b>
         ${passedOn ? nothing : html`<p>${means}</p>`}${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
+      ${known.paymentMethod && ['open', 'failed'].includes(known.state) ? html`<p class="link"><a id="back-to-checkout" href="/e/${encodeURIComponent(known.event)}">${text('backToCheckout')}</a></p>` : nothing}
       ${this.calledOff.render()} ${this.renderResold(known)}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
       ${GOOD.has(known.state) && !coming && !passedOn && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}

@@ -19,7 +19,22 @@ const STATES = {
 /**
  * The words for a state.
  * @param {string} state
+ * @param {import('./order-document.js').Order['paymentMethod']} method
+ * @returns {[string, string]}
  */
-export function stateWords(state) {
+export function stateWords(state, method = undefined) {
+  const named = { method: method?.name ?? '' };
+  if (method?.late) {
+    return [text('paidLate'), text(state === 'refunded' ? 'paidLateRefunded' : 'paidLateRefunding', named)];
+  }
+  if (method && state === 'open') {
+    return [text('awaitingMethod', named), text('awaitingMethodMeans')];
+  }
+  if (method && state === 'failed') {
+    return [text('notCompleted'), text('notCompletedMeans')];
+  }
+  if (method && state === 'expired') {
+    return [text('expired'), text('expiredDuringPayment', named)];
+  }
   return STATES[state]();
 }

@@ -1,7 +1,7 @@
 // @ts-check
 import { html, nothing } from 'lit';
 import { renderConfirmation } from './page-confirmation.js';
-import { renderEnded, renderPayment } from './page-payment.js';
+import { renderEnded, renderPayment, renderUnfinished } from './page-payment.js';
 import { renderAcceptance } from './page-seller.js';
 import { renderBought } from './page-ticket.js';
 import { money } from './price-list.js';
@@ -18,6 +18,9 @@ const orderText = textsOf('order');
 export function renderOrders(page) {
   const { shop, shop: { till: { order, open, paid } } } = page;
   const part = (/** @type {string} */ title, /** @type {unknown} */ content) => html`<section class="seats"><h2>${title}</h2>${content}</section>`;
+  if (open && order?.paymentMethod) {
+    return part(text('payment'), renderUnfinished(shop, order));
+  }
   if (order) {
     return open ? part(text('payment'), renderPayment(shop, order, page.about?.house ?? '')) : part(text('yourOrder'), renderEnded(order));
   }
@@ -32,6 +35,9 @@ export function renderOrderStep(page) {
   const { till } = page.shop;
   if (!till.order) {
     return renderDone(page);
+  }
+  if (till.open && till.order.paymentMethod) {
+    return html`<button class="go" id="continue-payment" ?disabled=${page.shop.busy} @click=${() => page.shop.pay()}>${text('continueWith', { method: till.order.paymentMethod.name })}</button>`;
   }
   return till.open ? renderPay(page.shop, till.order) : html`<button class="go" id="again" @click=${() => till.close()}>${text('chooseAgain')}</button>`;
 }

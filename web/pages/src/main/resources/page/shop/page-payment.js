@@ -1,7 +1,9 @@
 // @ts-check
 import { html, nothing } from 'lit';
+import { timeAt } from './formats.js';
 import { noteAddress } from './mail-notice.js';
 import { lineParts, placeName } from './map-words.js';
+import { pathOf } from './order-document.js';
 import './order-taxes.js';
 import { stateWords } from './order-words.js';
 import { readBuyer, renderBuyer } from './page-buyer.js';
@@ -58,12 +60,39 @@ export function renderPayment(shop, order, organiser) {
     <form class="pay" id="payment" @submit=${pay}>
       ${renderBuyer(shop, busy)} ${renderQuestions(shop, busy, organiser)}
       ${order.total === 0 ? nothing : renderWays(shop)}
-      ${order.total === 0 || !till.ways.card || !till.ways.offered?.length ? nothing : till.cards ? html`<slot name="card"></slot>` : renderCard(busy)}
+      ${order.total === 0 || !till.ways.card || !till.ways.offered?.length ? nothing : till.cards ? html`<slot name="card"></slot>${renderKeptUntil(shop)}` : renderCard(busy)}
       ${renderState(shop)} ${renderUnkept(shop)}
     </form>
     ${renderLines(order)}
     ${renderSeller(till.ways.seller)}
     <button class="quiet" id="giveup" ?disabled=${busy} @click=${() => shop.giveUp()}>${text('giveUpOrder')}</button>`;
+}
+
+/** The countdown is out of sight at a bank's or wallet's site. @param {Shop} shop */
+function renderKeptUntil({ till: { ways }, remainingMillis }) {
+  const time = timeAt(new Date(Date.now() + remainingMillis).toISOString(), Intl.DateTimeFormat().resolvedOptions().timeZone, { timeStyle: 'short' });
+  return ways.chosen.methods ? html`<p class="hint" id="kept-until">${text('keptWhileAway', { time })}</p>` : nothing;
+}
+
+/**
+ * An order whose buyer has left a payment unfinished at a bank's or wallet's site.
+ * @param {Shop} shop
+ * @param {Order} order
+ */
+export function renderUnfinished(shop, order) {
+  const { desk, till } = shop;
+  const [title, means] = stateWords(order.state, order.paymentMethod);
+  const payAnotherWay = async () => {
+    await shop.step('pay', async () => till.take(await desk.ask('POST', `${desk.base}${pathOf(order)}/payment/cancellation`, { key: order.key })));
+    if (till.open) {
+      shop.say(text('cannotCancelPayment'), 'warn');
+    }
+    await shop.checkOut();
+  };
+  return html`${renderClock(shop, text('toPay'), text('toPayLate'))}
+    <div class="ended" id="unfinished" role="status"><b>${title}</b><p>${means}</p></div>
+    ${renderLines(order)}
+    <button class="other" id="another-way" ?disabled=${shop.busy} @click=${payAnotherWay}>${text('payAnotherWay')}</button>`;
 }
 
 /** A field for the test provider's cards. @param {boolean} busy */
@@ -115,7 +144,7 @@ export function renderLines(order) {
 
 /** An order that has ended unpaid. @param {Order} order */
 export function renderEnded(order) {
-  const [title, means] = stateWords(order.state);
+  const [title, means] = stateWords(order.state, order.paymentMethod);
   return html`<div class="ended" role="status"><b>${title}</b><p>${means}</p>
     <p><a href=${order.link}>${orderText('order', { order: order.order })}</a></p></div>`;
 }

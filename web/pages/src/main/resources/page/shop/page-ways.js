@@ -28,7 +28,7 @@ export function renderWays(shop) {
     return html`<p class="declined" role="status">${text('noWay')} ${seller.contact}</p>`;
   }
   const time = chosen.until ? inZone(chosen.until, timeZone, { dateStyle: 'long', timeStyle: 'short' }) : '';
-  return html`${(offered ?? []).length > 1 ? html`<fieldset class="ways"><legend>${text('howToPay')}</legend>${offered?.map(({ way }) => html`
-      <label><input type="radio" name="way" value=${way} .checked=${way === chosen.way} ?disabled=${busy} @change=${choose(way)}> ${text(`way.${way}`)}</label>`)}</fieldset>` : nothing}
+  return html`${(offered ?? []).length > 1 ? html`<fieldset class="ways"><legend>${text('howToPay')}</legend>${offered?.map(({ way, methods = [] }) => html`
+      <label><input type="radio" name="way" value=${way} .checked=${way === chosen.way} ?disabled=${busy} @change=${choose(way)}> ${[text(`way.${way}`), ...methods.map(({ name }) => name)].join(', ')}</label>`)}</fieldset>` : nothing}
     ${MEANS[chosen.way] ? html`<p class="hint" id="way-means">${MEANS[chosen.way]({ time })}</p>` : nothing}`;
 }

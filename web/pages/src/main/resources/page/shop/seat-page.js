@@ -217,7 +217,7 @@ export class SeatPage extends LitElement {
       }
     }
     if (paying && order && order.total > 0 && ways.offered && ways.card) {
-      this.cards?.show(order).catch((error) => this.say(error.message, 'warn'));
+      this.cards?.show(order, ways.offered).catch((error) => this.say(error.message, 'warn'));
     }
   }
 

@@ -7,12 +7,15 @@ import io.seatkeeper.core.codec.wire.ExtendReservationMessage;
 import io.seatkeeper.core.codec.wire.OrderCodeMessage;
 import io.seatkeeper.core.codec.wire.OrderMarksMessage;
 import io.seatkeeper.core.codec.wire.ProlongOrderMessage;
+import io.seatkeeper.core.codec.wire.RecordPaymentAttemptMessage;
 import io.seatkeeper.core.codec.wire.ShopNoteMessage;
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.order.OrderAnnotations;
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.TicketHistory;
 
 /**
@@ -73,6 +76,21 @@ final class OrderMetadataWire {
         message.getUntilWallMillis());
   }
 
+  static RecordPaymentAttemptMessage write(RecordPaymentAttempt attempt) {
+    return RecordPaymentAttemptMessage.newBuilder()
+        .setEvent(attempt.event())
+        .setOrder(validText(attempt.order()))
+        .setPayment(validText(attempt.payment()))
+        .setMethod(validText(attempt.method()))
+        .build();
+  }
+
+  static RecordPaymentAttempt read(RecordPaymentAttemptMessage message) {
+    requireKnown(message);
+    return new RecordPaymentAttempt(
+        message.getEvent(), message.getOrder(), message.getPayment(), message.getMethod());
+  }
+
   static OrderMarksMessage write(OrderAnnotations marks) {
     OrderMarksMessage.Builder message = OrderMarksMessage.newBuilder();
     if (!marks.note().isNone()) {
@@ -86,6 +104,8 @@ final class OrderMetadataWire {
         .setReceipt(marks.receipt())
         .setReceiptSeries(marks.receiptSeries())
         .addAllFailedRefunds(marks.failedRefunds())
+        .setAttemptPayment(marks.attempt().payment())
+        .setAttemptMethod(marks.attempt().method())
         .setExtendedUntilWallMillis(marks.extendedUntilWallMillis())
         .addAllTickets(marks.tickets().changes().stream().map(ResaleWire::write).toList())
         .build();
@@ -105,7 +125,10 @@ final class OrderMetadataWire {
         message.getExtendedUntilWallMillis(),
         message.getTicketsCount() == 0
             ? TicketHistory.NONE
-            : new TicketHistory(message.getTicketsList().stream().map(ResaleWire::read).toList()));
+            : new TicketHistory(message.getTicketsList().stream().map(ResaleWire::read).toList()),
+        message.getAttemptPayment().isEmpty()
+            ? PaymentAttempt.NONE
+            : new PaymentAttempt(message.getAttemptPayment(), message.getAttemptMethod()));
   }
 
   static ShopNoteMessage write(ShopNote note) {
@@ -113,13 +136,18 @@ final class OrderMetadataWire {
         .setReference(validText(note.reference()))
         .setMetadata(validText(note.metadata()))
         .setBasket(validText(note.basket()))
+        .setSource(validText(note.source()))
         .build();
   }
 
   static ShopNote read(ShopNoteMessage message) {
     requireKnown(message);
     ShopNote note =
-        new ShopNote(message.getReference(), message.getMetadata(), message.getBasket());
+        new ShopNote(
+            message.getReference(),
+            message.getMetadata(),
+            message.getBasket(),
+            message.getSource());
     return note.isNone() ? ShopNote.NONE : note;
   }
 }

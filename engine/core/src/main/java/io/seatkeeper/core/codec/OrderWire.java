@@ -38,6 +38,10 @@ final class OrderWire {
       case OrderCommand.StartPurchase start -> request.setStartPurchase(convertPurchase(start));
       case OrderCommand.ConfirmOrder confirm ->
           request.setConfirmOrder(convertStep(confirm, confirm.payment()));
+      case OrderCommand.RecordPaymentAttempt attempt ->
+          request.setRecordPaymentAttempt(OrderMetadataWire.write(attempt));
+      case OrderCommand.ConfirmExpiredOrder late ->
+          request.setConfirmExpiredOrder(convertStep(late, ""));
       case OrderCommand.FailOrder fail -> request.setFailOrder(convertStep(fail, ""));
       case OrderCommand.CancelOrder cancel -> request.setCancelOrder(convertStep(cancel, ""));
       case OrderCommand.VoidOrder voiding -> request.setVoidOrder(convertStep(voiding, ""));
@@ -120,6 +124,9 @@ final class OrderWire {
       }
       case RECORD_PAYMENT -> readPayment(requireKnown(request.getRecordPayment()));
       case RECORD_REFUND -> readRefund(requireKnown(request.getRecordRefund()));
+      case RECORD_PAYMENT_ATTEMPT -> OrderMetadataWire.read(request.getRecordPaymentAttempt());
+      case CONFIRM_EXPIRED_ORDER ->
+          convertStep(request.getConfirmExpiredOrder(), OrderCommand.ConfirmExpiredOrder::new);
       case FAIL_ORDER -> convertStep(request.getFailOrder(), OrderCommand.FailOrder::new);
       case CANCEL_ORDER -> convertStep(request.getCancelOrder(), OrderCommand.CancelOrder::new);
       case CORRECT_ORDER -> CorrectionWire.read(requireKnown(request.getCorrectOrder()));

@@ -117,6 +117,20 @@ public sealed interface OrderCommand extends Command {
    */
   record ConfirmOrder(int event, String order, String payment) implements OrderCommand {}
 
+  /**
+   * Records a started payment, so that any node can ask the provider for its outcome.
+   *
+   * @param payment the provider's reference of the payment, 1 to 128 characters
+   * @param method the payment method, 1 to 128 characters
+   */
+  record RecordPaymentAttempt(int event, String order, String payment, String method)
+      implements OrderCommand {}
+
+  /**
+   * Confirms an expired order whose payment attempt has succeeded, if its places are still free.
+   */
+  record ConfirmExpiredOrder(int event, String order) implements OrderCommand {}
+
   /** Ends an open order whose payment was declined; its places stay with the token. */
   record FailOrder(int event, String order) implements OrderCommand {}
 
@@ -219,9 +233,14 @@ public sealed interface OrderCommand extends Command {
    * @param metadata a text that the engine does not read; empty for none
    * @param basket the name of orders that are bought together, which one hold token may have open
    *     at once; empty for an order by itself
+   * @param source the campaign or website that brought the buyer; empty for none
    */
-  record ShopNote(String reference, String metadata, String basket) {
+  record ShopNote(String reference, String metadata, String basket, String source) {
     public static final ShopNote NONE = new ShopNote("", "", "");
+
+    public ShopNote(String reference, String metadata, String basket) {
+      this(reference, metadata, basket, "");
+    }
 
     public boolean isNone() {
       return equals(NONE);

@@ -146,8 +146,9 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
     VersionedFeature needed =
         command.code().isNone() ? VersionedFeature.SELLING : VersionedFeature.ORDER_ANNOTATIONS;
     needed = command.withoutFees() ? VersionedFeature.FEE_WAIVERS : needed;
-    Refused refused =
-        selectionCheck.checkFeature(command.note().isNone() ? needed : VersionedFeature.SHOP_NOTES);
+    needed = command.note().isNone() ? needed : VersionedFeature.SHOP_NOTES;
+    needed = command.note().source().isEmpty() ? needed : VersionedFeature.ORDER_SOURCES;
+    Refused refused = selectionCheck.checkFeature(needed);
     if (refused != null) {
       return refused;
     }
@@ -180,6 +181,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
   private static boolean isValid(ShopNote note) {
     return note.reference().length() <= Limits.SHOP_REFERENCE_CHARACTERS
         && note.basket().length() <= Limits.SHOP_REFERENCE_CHARACTERS
+        && note.source().length() <= Limits.METADATA_CHARACTERS
         && note.metadata().length() <= Limits.METADATA_CHARACTERS;
   }
 

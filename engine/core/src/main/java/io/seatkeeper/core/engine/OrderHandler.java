@@ -3,6 +3,7 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
@@ -10,6 +11,7 @@ import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
@@ -51,6 +53,7 @@ final class OrderHandler implements Handler<OrderCommand> {
   private final ProlongOrderHandler prolonging;
   private final OrderTransitions transitions;
   private final TicketHandler tickets;
+  private final PaymentAttemptHandler attempts;
 
   OrderHandler(
       ShardState state,
@@ -63,6 +66,7 @@ final class OrderHandler implements Handler<OrderCommand> {
     this.selectionCheck = selectionCheck;
     this.corrections = corrections;
     this.transitions = transitions;
+    this.attempts = new PaymentAttemptHandler(selectionCheck, transitions);
     this.prolonging = new ProlongOrderHandler(state, selectionCheck, transitions);
   }
 
@@ -92,6 +96,8 @@ final class OrderHandler implements Handler<OrderCommand> {
       case CorrectOrder correct -> corrections.check(correct, order);
       case ChangeTicket ticket -> tickets.check(ticket, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
+      case RecordPaymentAttempt attempt -> attempts.check(attempt, order);
+      case ConfirmExpiredOrder _ -> attempts.checkLate(order);
       case ExtendReservation extend -> prolonging.check(extend, order);
       case RecordRefundFailure failure -> checkRefundFailure(failure, order);
       case OpenOrder _, StartPurchase _ ->
@@ -108,6 +114,7 @@ final class OrderHandler implements Handler<OrderCommand> {
               : VersionedFeature.RESALE;
       case ExtendReservation extend -> VersionedFeature.RESERVATION_EXTENSIONS;
       case RecordRefundFailure failure -> VersionedFeature.ORDER_ANNOTATIONS;
+      case RecordPaymentAttempt _, ConfirmExpiredOrder _ -> VersionedFeature.PAYMENT_ATTEMPTS;
       case CorrectOrder correct -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.taken() != 0 -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.evenSecond() -> VersionedFeature.ORDER_LEDGERS;
@@ -136,6 +143,8 @@ final class OrderHandler implements Handler<OrderCommand> {
       case CorrectOrder correct -> corrections.apply(correct, order);
       case ChangeTicket ticket -> tickets.apply(ticket, order);
       case ProlongOrder prolong -> prolonging.apply(prolong, order);
+      case RecordPaymentAttempt attempt -> attempts.apply(attempt, order);
+      case ConfirmExpiredOrder _ -> attempts.confirmLate(order);
       case ExtendReservation extend -> prolonging.apply(extend, order);
       case RecordRefundFailure failure -> {
         OrderView due = OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
@@ -252,6 +261,11 @@ final class OrderHandler implements Handler<OrderCommand> {
             : refused;
       }
       case OpenOrder _, StartPurchase _ -> null;
+      case RecordPaymentAttempt attempt -> {
+        Refused refused = checkReference(attempt.payment(), false, "payment");
+        yield refused == null ? checkReference(attempt.method(), false, "method") : refused;
+      }
+      case ConfirmExpiredOrder _ -> null;
       case FailOrder fail -> null;
       case CancelOrder cancel -> null;
       case VoidOrder voiding -> null;

@@ -48,6 +48,16 @@ final class OrderTransitions {
     return booked;
   }
 
+  /** Books the places of an expired order, which must be free, under its payment attempt. */
+  void bookExpired(OrderView order, PurchaseScope scope) {
+    for (OrderLine line : order.lines()) {
+      EventState event = Objects.requireNonNull(state.event(line.event()));
+      transfers.bookFree(
+          event, line.object(), line.quantity(), scope, order.reference(), order.buyer());
+    }
+    setState(order, OrderState.CONFIRMED, order.annotations().attempt().payment(), "");
+  }
+
   void expireFirst() {
     OrderView order = state.orders().nextToExpire();
     releaseHeld(order, Reason.EXPIRED);

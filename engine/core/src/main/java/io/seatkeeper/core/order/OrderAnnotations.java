@@ -27,9 +27,21 @@ public record OrderAnnotations(
     List<String> failedRefunds,
     ShopNote note,
     long extendedUntilWallMillis,
-    TicketHistory tickets) {
+    TicketHistory tickets,
+    PaymentAttempt attempt) {
   public static final OrderAnnotations NONE =
-      new OrderAnnotations("", 0, 0, false, 0, 0, List.of(), ShopNote.NONE, 0, TicketHistory.NONE);
+      new OrderAnnotations(
+          "",
+          0,
+          0,
+          false,
+          0,
+          0,
+          List.of(),
+          ShopNote.NONE,
+          0,
+          TicketHistory.NONE,
+          PaymentAttempt.NONE);
 
   public OrderAnnotations {
     failedRefunds = List.copyOf(failedRefunds);
@@ -37,7 +49,17 @@ public record OrderAnnotations(
 
   public static OrderAnnotations ofCode(String code, int event, long saved) {
     return new OrderAnnotations(
-        code, event, saved, false, 0, 0, List.of(), ShopNote.NONE, 0, TicketHistory.NONE);
+        code,
+        event,
+        saved,
+        false,
+        0,
+        0,
+        List.of(),
+        ShopNote.NONE,
+        0,
+        TicketHistory.NONE,
+        PaymentAttempt.NONE);
   }
 
   public boolean isNone() {
@@ -55,7 +77,8 @@ public record OrderAnnotations(
         failedRefunds,
         newNote,
         extendedUntilWallMillis,
-        tickets);
+        tickets,
+        attempt);
   }
 
   public OrderAnnotations withDiscount(long now) {
@@ -69,7 +92,8 @@ public record OrderAnnotations(
         failedRefunds,
         note,
         extendedUntilWallMillis,
-        tickets);
+        tickets,
+        attempt);
   }
 
   public OrderAnnotations withProlonged() {
@@ -83,7 +107,8 @@ public record OrderAnnotations(
         failedRefunds,
         note,
         extendedUntilWallMillis,
-        tickets);
+        tickets,
+        attempt);
   }
 
   public OrderAnnotations withReceipt(int series, int number) {
@@ -97,7 +122,8 @@ public record OrderAnnotations(
         failedRefunds,
         note,
         extendedUntilWallMillis,
-        tickets);
+        tickets,
+        attempt);
   }
 
   public OrderAnnotations withFailedRefund(String refund) {
@@ -113,7 +139,8 @@ public record OrderAnnotations(
         more,
         note,
         extendedUntilWallMillis,
-        tickets);
+        tickets,
+        attempt);
   }
 
   public OrderAnnotations extendedUntil(long wallMillis) {
@@ -127,7 +154,8 @@ public record OrderAnnotations(
         failedRefunds,
         note,
         wallMillis,
-        tickets);
+        tickets,
+        attempt);
   }
 
   public OrderAnnotations withTickets(TicketHistory history) {
@@ -141,6 +169,22 @@ public record OrderAnnotations(
         failedRefunds,
         note,
         extendedUntilWallMillis,
-        history);
+        history,
+        attempt);
+  }
+
+  public OrderAnnotations withAttempt(PaymentAttempt started) {
+    return new OrderAnnotations(
+        code,
+        codeEvent,
+        discount,
+        prolonged,
+        receipt,
+        receiptSeries,
+        failedRefunds,
+        note,
+        extendedUntilWallMillis,
+        tickets,
+        started);
   }
 }

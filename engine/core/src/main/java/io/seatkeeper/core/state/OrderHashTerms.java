@@ -57,6 +57,13 @@ final class OrderHashTerms {
       term = StateHash.fold(term, StateHash.of(note.metadata()));
       term = StateHash.fold(term, StateHash.of(note.basket()));
     }
+    if (!note.source().isEmpty()) {
+      term = StateHash.fold(term, StateHash.of(note.source()));
+    }
+    if (!marks.attempt().isNone()) {
+      term = StateHash.fold(~term, StateHash.of(marks.attempt().payment()));
+      term = StateHash.fold(term, StateHash.of(marks.attempt().method()));
+    }
     return marks.tickets().foldIntoHash(term);
   }
 

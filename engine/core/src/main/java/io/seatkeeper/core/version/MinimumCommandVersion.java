@@ -103,6 +103,7 @@ public final class MinimumCommandVersion {
   private static final int TWENTY_FOURTH = 24;
   private static final int TWENTY_SIXTH = 26;
   private static final int TWENTY_EIGHTH = 28;
+  private static final int TWENTY_NINTH = 29;
 
   private MinimumCommandVersion() {}
 
@@ -195,6 +196,7 @@ public final class MinimumCommandVersion {
 
   private static int ofOrder(OrderCommand command) {
     return switch (command) {
+      case OpenOrder open when !open.note().source().isEmpty() -> TWENTY_NINTH;
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
           withoutFees || !note.isNone() ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
       case OrderCommand.StartPurchase(var hold, var open, _) ->
@@ -208,6 +210,8 @@ public final class MinimumCommandVersion {
       case ExtendReservation(_, _, _, _) -> TWENTY_FIRST;
       case RecordRefundFailure(_, _, _) -> TENTH;
       case ConfirmOrder(_, _, _) -> THIRD;
+      case OrderCommand.RecordPaymentAttempt(_, _, _, _) -> TWENTY_NINTH;
+      case OrderCommand.ConfirmExpiredOrder(_, _) -> TWENTY_NINTH;
       case FailOrder(_, _) -> THIRD;
       case CancelOrder(_, _) -> THIRD;
       case VoidOrder(_, _) -> THIRD;

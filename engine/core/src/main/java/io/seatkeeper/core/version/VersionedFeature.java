@@ -156,7 +156,11 @@ public enum VersionedFeature {
   PURGED_EVENT_MOVES(27),
 
   /** One command holds places and opens their order. */
-  PURCHASES(28);
+  PURCHASES(28),
+  /** Orders record a payment that completes elsewhere, and can be booked after their expiry. */
+  PAYMENT_ATTEMPTS(29),
+  /** Orders record the campaign or website that brought their buyer. */
+  ORDER_SOURCES(29);
 
   private final int since;
 

@@ -43,6 +43,10 @@ final class AudienceSampleRequests {
     shop.step(order, "payment", "{\"way\":\"counter\"}");
     change.add(
         "POST",
+        shop.path("/orders/" + order.order() + "/payment/cancellation"),
+        "{\"key\":\"" + order.key() + "\"}");
+    change.add(
+        "POST",
         shop.path("/orders/" + order.order() + "/withdrawal"),
         "{\"key\":\"" + order.key() + "\"}");
   }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
@@ -9,6 +10,7 @@ import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
+import io.seatkeeper.server.payment.method.OrderPayment;
 
 /**
  * Decides the next step from an order's state and its payment's status. Buyers' payments, late
@@ -23,6 +25,8 @@ final class NextPaymentStep {
     NOTHING,
     /** The log books the places. */
     CONFIRM,
+    /** The log books the places of an expired order, if they are still free. */
+    CONFIRM_LATE,
     /** The log ends the order; its places stay with the token. */
     FAIL,
     /** The log frees the places of a confirmed order. */
@@ -35,12 +39,24 @@ final class NextPaymentStep {
     CAPTURE,
     /** The provider voids the authorisation. */
     GIVE_UP,
+    /** The provider refunds a payment that arrived after its order had ended. */
+    REFUND_LATE,
     /** The provider refunds a duplicate payment: the order already has another. */
     REFUND
   }
 
   /** The next step for an order that is not free. */
   static Step decide(OrderView order, Standing standing) {
+    String attempt = order.annotations().attempt().payment();
+    boolean late =
+        order.state() == OrderState.EXPIRED
+            && OrderPayment.methodOf(order) != null
+            && (standing.equals(new Authorised(attempt)) || standing.equals(new Taken(attempt)));
+    return late ? Step.CONFIRM_LATE : decideWithoutLateBooking(order, standing);
+  }
+
+  /** The next step once {@link Step#CONFIRM_LATE} has been rejected. */
+  static Step decideWithoutLateBooking(OrderView order, Standing standing) {
     return switch (standing) {
       case Unknown _, Pending _ -> Step.NOTHING;
       case AwaitsBuyer _ -> whenAwaitingBuyer(order);
@@ -88,6 +104,13 @@ final class NextPaymentStep {
     if (order.ledger().secondPayments().contains(payment)) {
       // A person returns it.
       return Step.NOTHING;
+    }
+    // After a failed refund, or one that staff have begun, the rest is theirs.
+    if (own
+        && OrderPayment.isLate(order)
+        && order.refunded() == 0
+        && order.annotations().failedRefunds().isEmpty()) {
+      return Step.REFUND_LATE;
     }
     return switch (order.state()) {
       case OPEN -> Step.CONFIRM;

@@ -18,6 +18,9 @@ final class PaymentApprovalOrderExtender {
   /** The longest time that an approval on a phone takes. */
   static final long MAX_MILLIS = 300_000;
 
+  /** The time for logging in to a bank or wallet, and paying there. */
+  private static final long REDIRECT_MILLIS = 900_000;
+
   private static final Logger LOG = LoggerFactory.getLogger(PaymentApprovalOrderExtender.class);
 
   private PaymentApprovalOrderExtender() {}
@@ -46,15 +49,19 @@ final class PaymentApprovalOrderExtender {
   }
 
   private static long extensionMillis(OrderContext ordered) {
-    return Math.min(MAX_MILLIS, ordered.maxHoldMillis());
+    return Math.min(isRedirected(ordered) ? REDIRECT_MILLIS : MAX_MILLIS, ordered.maxHoldMillis());
   }
 
-  /** Whether the buyer is approving the payment, and has little time left. */
+  private static boolean isRedirected(OrderContext ordered) {
+    return !ordered.order().annotations().attempt().isNone();
+  }
+
+  /** Whether the buyer is approving the payment, elsewhere or with little time left. */
   private static boolean isNeeded(OrderContext ordered, Standing standing) {
     return standing instanceof AwaitsBuyer
         && ordered.order().state() == OrderState.OPEN
         && !ordered.order().annotations().prolonged()
         && ordered.remainingMillis() > 0
-        && ordered.remainingMillis() <= extensionMillis(ordered) / 2;
+        && ordered.remainingMillis() <= extensionMillis(ordered) / (isRedirected(ordered) ? 1 : 2);
   }
 }

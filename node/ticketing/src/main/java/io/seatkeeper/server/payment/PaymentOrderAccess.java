@@ -39,6 +39,12 @@ public interface PaymentOrderAccess {
     }
   }
 
+  /** Submits a step, and retries while the log is unavailable. */
+  @FunctionalInterface
+  interface RetryingSubmitter {
+    Outcome submit(OrderName order, Step step) throws InterruptedException;
+  }
+
   /** The order; null if it does not exist or was deleted. */
   @Nullable OrderContext find(OrderName order);
 
@@ -66,5 +72,10 @@ public interface PaymentOrderAccess {
   /** Whether another cell answers for an order. A provider reports those of all cells. */
   default boolean isInAnotherCell(OrderName name) {
     return false;
+  }
+
+  /** Whether the rules outside the engine let an expired order have its places after all. */
+  default boolean allowsLateBooking(OrderName name) {
+    return true;
   }
 }

@@ -1,28 +1,24 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
-import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
-import io.seatkeeper.core.command.OrderCommand.RecordRefund;
-import io.seatkeeper.core.command.OrderCommand.VoidOrder;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
-import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
-import io.seatkeeper.server.payment.Standing.Authorised;
-import io.seatkeeper.server.payment.Standing.Declined;
-import io.seatkeeper.server.payment.Standing.GivenUp;
-import io.seatkeeper.server.payment.Standing.Returned;
-import io.seatkeeper.server.payment.Standing.Taken;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -40,9 +36,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class PaymentProcessor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentProcessor.class);
-  private static final int MAX_STEPS = 8;
+
   private static final int MAX_ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 200;
+  private static final int MAX_REFRESHED = 10_000;
+  private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The states in which a payment taken at a till is not yet recorded in the log. */
   private static final Set<OrderState> AWAITS_RECORD =
@@ -53,6 +51,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private final Providers providers;
   private final ProviderCalls calls;
   private final PriceDifferencePayments differences;
+  private final PaymentStepRunner steps;
   private final Refunds refunds;
   private final RefundCheck refundCheck;
   private final PaymentScheduler scheduler;
@@ -60,7 +59,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private final InFlightPayments payments;
   private final List<PaymentProvider.Listening> listening = new ArrayList<>();
   private final AtomicLong unanswered = new AtomicLong();
-  private final AtomicLong duplicateRefunds = new AtomicLong();
+  private final Map<OrderName, Long> refreshedNanos = BoundedMap.fifo(MAX_REFRESHED);
   private volatile boolean closed;
 
   /** The result of reconciling a payment. */
@@ -84,6 +83,7 @@ public final class PaymentProcessor implements AutoCloseable {
     this.providers = settings.providers();
     this.calls = new ProviderCalls(settings);
     this.differences = new PriceDifferencePayments(orders, calls, this::submitWithRetry);
+    this.steps = new PaymentStepRunner(orders, calls, this::submitWithRetry);
     this.refunds = new Refunds(orders, providers, calls, this::submitWithRetry);
     this.refundCheck = new RefundCheck(orders, settings);
     this.scheduler = new PaymentScheduler(orders, providers, settings.mostUnderWay(), clock);
@@ -126,18 +126,19 @@ public final class PaymentProcessor implements AutoCloseable {
 
   /** The number of payments refunded immediately because their order already had one. */
   public long duplicateRefunds() {
-    return duplicateRefunds.get();
+    return steps.duplicateRefunds();
   }
 
   /** Pays an order whose buyer has not approved a payment yet. */
   public CompletableFuture<Standing> pay(OrderName name, @Nullable Card card) {
-    return pay(name, card, "", null);
+    return pay(name, card, List.of(), "", null);
   }
 
   /**
    * Pays an order or its price difference after a change, or joins the payment in progress.
    *
    * @param card null for an order that costs nothing
+   * @param offered the methods that the buyer's form offered beside cards
    * @param approval the secret with which the buyer claims to have approved the payment; empty for
    *     none
    * @param key stored in the idempotency cache once the order is confirmed or the difference is
@@ -148,13 +149,18 @@ public final class PaymentProcessor implements AutoCloseable {
    *     order would expire before its turn
    */
   public CompletableFuture<Standing> pay(
-      OrderName name, @Nullable Card card, String approval, @Nullable RequestKey key) {
+      OrderName name,
+      @Nullable Card card,
+      List<PaymentMethod> offered,
+      String approval,
+      @Nullable RequestKey key) {
     return payments.startOrJoin(
-        name, card, approval, () -> attemptPayment(name, new Attempt(card, key)));
+        name, card, approval, () -> attemptPayment(name, new Attempt(card, offered, key)));
   }
 
   /** A buyer's request to pay. */
-  private record Attempt(@Nullable Card card, @Nullable RequestKey key) {}
+  private record Attempt(
+      @Nullable Card card, List<PaymentMethod> offered, @Nullable RequestKey key) {}
 
   private @Nullable Standing attemptPayment(OrderName name, Attempt attempt)
       throws InterruptedException {
@@ -185,7 +191,9 @@ public final class PaymentProcessor implements AutoCloseable {
     if (!own.method().isDeferred() && AWAITS_RECORD.contains(ordered.order().state())) {
       submitWithRetry(name, (event, order) -> new RecordPayment(event, order, own.reference()));
     }
-    return ReconcileResult.NO_PAYMENT;
+    return ordered.order().annotations().attempt().isNone()
+        ? ReconcileResult.NO_PAYMENT
+        : reconcileWithProvider(name);
   }
 
   /**
@@ -258,6 +266,7 @@ public final class PaymentProcessor implements AutoCloseable {
     if (state == OrderState.REFUND_DUE && !ordered.order().payment().isEmpty()) {
       // The money may be back, and the answer that said so lost: nobody is to return it twice.
       refundCheck.check(name, ordered.order().payment());
+      ordered = Objects.requireNonNullElse(orders.find(name), ordered);
     }
     if (!name.difference().isEmpty()) {
       return differences.resume(name, ordered, provider);
@@ -266,92 +275,57 @@ public final class PaymentProcessor implements AutoCloseable {
       return differences.pay(name, ordered, provider, card, key);
     }
     Charge charge = Charge.of(name, ordered);
-    Standing standing =
-        card != null && state == OrderState.OPEN
-            ? calls.call(() -> provider.authorise(charge, card))
-            : calls.call(() -> provider.find(charge));
-    return runSteps(name, ordered, provider, standing, key);
-  }
-
-  /** Takes steps until the log and the provider agree. */
-  private Standing runSteps(
-      OrderName name,
-      OrderContext first,
-      PaymentProvider provider,
-      Standing firstStanding,
-      @Nullable RequestKey key)
-      throws InterruptedException {
-    OrderContext ordered = first;
-    Standing standing = firstStanding;
-    for (int steps = 0; steps < MAX_STEPS; steps++) {
-      NextPaymentStep.Step step = NextPaymentStep.decide(ordered.order(), standing);
-      if (step == NextPaymentStep.Step.NOTHING) {
-        PaymentApprovalOrderExtender.extendIfNeeded(orders, name, ordered, standing);
-        return standing;
-      }
-      PaymentOrderAccess.Step logged = toLogStep(step, standing, key);
-      if (logged == null) {
-        Standing next = runProviderStep(step, provider, Charge.of(name, ordered));
-        if (next.equals(standing)) {
-          return standing;
-        }
-        standing = next;
-        continue;
-      }
-      Outcome outcome = submitWithRetry(name, logged);
-      OrderContext then = orders.find(name);
-      boolean still = then != null && then.order().state() == ordered.order().state();
-      if (then == null || (still && outcome instanceof Refused)) {
-        LOG.warn("The payment of {} has stalled at {}: {}", name, step, outcome);
-        return standing;
-      }
-      ordered = then;
+    PaymentAttempt started = ordered.order().annotations().attempt();
+    if (!started.isNone()) {
+      provider.resumeAttempt(charge, started);
     }
-    return standing;
+    Standing standing =
+        attempt != null && card != null && state == OrderState.OPEN
+            ? calls.call(() -> provider.authorise(charge, card, attempt.offered))
+            : calls.call(() -> provider.find(charge));
+    return steps.run(name, ordered, provider, standing, key);
   }
 
-  /** The command for a step in the log; null for a step at the provider. */
-  private static PaymentOrderAccess.@Nullable Step toLogStep(
-      NextPaymentStep.Step step, Standing standing, @Nullable RequestKey key) {
-    return switch (step) {
-      case CONFIRM ->
-          new KeyedStep(
-              (event, order) -> new ConfirmOrder(event, order, paymentReference(standing)), key);
-      case FAIL -> FailOrder::new;
-      case VOID -> VoidOrder::new;
-      case RECORD_PAYMENT ->
-          (event, order) -> new RecordPayment(event, order, paymentReference(standing));
-      case RECORD_REFUND ->
-          (event, order) -> new RecordRefund(event, order, ((Returned) standing).refund());
-      case CAPTURE, GIVE_UP, REFUND, NOTHING -> null;
-    };
-  }
-
-  private static String paymentReference(Standing standing) {
-    return switch (standing) {
-      case Authorised(String payment) -> payment;
-      case Taken(String payment) -> payment;
-      default -> throw new IllegalStateException("no payment reference in status " + standing);
-    };
-  }
-
-  private Standing runProviderStep(
-      NextPaymentStep.Step step, PaymentProvider provider, Charge charge)
-      throws InterruptedException {
-    return switch (step) {
-      case CAPTURE -> {
-        Standing captured = calls.call(() -> provider.capture(charge));
-        yield captured instanceof Declined ? new GivenUp(charge.payment()) : captured;
+  /**
+   * Voids a payment that still awaits its buyer, which fails the order. A payment that has got
+   * further completes instead. Not for event loops.
+   *
+   * @throws ProblemException if the provider or the log does not respond
+   */
+  public void abandon(OrderName name) throws InterruptedException {
+    try {
+      OrderContext ordered = orders.findLatest(name);
+      PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
+      if (ordered != null
+          && provider != null
+          && !orders.isOnHold(name)
+          && advancePayment(name, null) instanceof Standing.AwaitsBuyer) {
+        Standing voided = calls.call(() -> provider.giveUp(Charge.of(name, ordered)));
+        steps.run(name, ordered, provider, voided, null);
       }
-      case GIVE_UP -> calls.call(() -> provider.giveUp(charge));
-      case REFUND -> {
-        LOG.warn(
-            "{} was paid twice; refunding the second payment through the provider", charge.name());
-        duplicateRefunds.incrementAndGet();
-        yield calls.call(() -> provider.refund(charge));
+    } catch (NotDoneException e) {
+      throw e.toProblem();
+    } catch (UnansweredException e) {
+      recordUnanswered(name, e);
+      throw Problem.of(
+              ProblemCode.PROVIDER_SILENT,
+              "The provider has not confirmed that the payment is cancelled. Retry before paying"
+                  + " another way.")
+          .toException();
+    }
+  }
+
+  /** Reconciles a payment that somebody is watching, at most once in a few seconds. */
+  public void refresh(OrderName name) {
+    long now = time.nanos();
+    synchronized (refreshedNanos) {
+      Long last = refreshedNanos.get(name);
+      if (last != null && now - last < REFRESH_NANOS) {
+        return;
       }
-      default -> throw new IllegalStateException(step + " is a step for the log, not the provider");
-    };
+      refreshedNanos.put(name, now);
+    }
+    reconcileLater(name);
   }
 
   /** Submits a step, retrying while the log is unavailable; steps are idempotent. */

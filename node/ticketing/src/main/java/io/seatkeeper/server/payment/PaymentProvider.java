@@ -1,5 +1,7 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.core.order.PaymentAttempt;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +34,34 @@ public interface PaymentProvider {
    *     provider rejects the shop's keys or prices
    */
   Standing authorise(Charge charge, Card card) throws InterruptedException;
+
+  /**
+   * Like {@link #authorise(Charge, Card)}, with the token of a form that offered other methods
+   * beside cards. An immediate method becomes {@link Standing.Taken} without a capture, but only
+   * after {@link Standing.AwaitsBuyer}.
+   */
+  default Standing authorise(Charge charge, Card card, List<PaymentMethod> offered)
+      throws InterruptedException {
+    return authorise(charge, card);
+  }
+
+  /** Whether the provider's form can offer a method. */
+  default boolean supports(PaymentMethod method) {
+    return false;
+  }
+
+  /**
+   * The payment whose status was last returned for a charge, unless it is by card. The order
+   * records it before the buyer can approve it. Returns immediately.
+   */
+  default PaymentAttempt attemptOf(Charge charge) {
+    return PaymentAttempt.NONE;
+  }
+
+  /**
+   * Passes on the attempt that an order has recorded, so that {@link #find} knows it on any node.
+   */
+  default void resumeAttempt(Charge charge, PaymentAttempt attempt) {}
 
   /**
    * Captures the authorised amount. If the capture is declined, the authorisation is over, and from

@@ -167,7 +167,8 @@ final class PaymentScheduler implements AutoCloseable {
 
   private boolean isBegun(OrderName name, OrderContext ordered) {
     PaymentProvider provider = providers.of(ordered.mode());
-    return provider != null && provider.isBegun(Charge.of(name, ordered));
+    return !ordered.order().annotations().attempt().isNone()
+        || (provider != null && provider.isBegun(Charge.of(name, ordered)));
   }
 
   private void reportApproval(OrderName name, String approval) throws InterruptedException {

@@ -7,6 +7,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
+import io.seatkeeper.server.payment.PaymentOrderAccess.RetryingSubmitter;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
@@ -35,10 +36,9 @@ final class PriceDifferencePayments {
 
   private final PaymentOrderAccess orders;
   private final ProviderCalls calls;
-  private final RetryingOrderStepSubmitter log;
+  private final RetryingSubmitter log;
 
-  PriceDifferencePayments(
-      PaymentOrderAccess orders, ProviderCalls calls, RetryingOrderStepSubmitter log) {
+  PriceDifferencePayments(PaymentOrderAccess orders, ProviderCalls calls, RetryingSubmitter log) {
     this.orders = orders;
     this.calls = calls;
     this.log = log;

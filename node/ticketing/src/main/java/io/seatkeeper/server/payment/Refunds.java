@@ -8,6 +8,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
+import io.seatkeeper.server.payment.PaymentOrderAccess.RetryingSubmitter;
 import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.Standing.Declined;
@@ -32,13 +33,10 @@ final class Refunds {
   private final PaymentOrderAccess orders;
   private final Providers providers;
   private final ProviderCalls calls;
-  private final RetryingOrderStepSubmitter log;
+  private final RetryingSubmitter log;
 
   Refunds(
-      PaymentOrderAccess orders,
-      Providers providers,
-      ProviderCalls calls,
-      RetryingOrderStepSubmitter log) {
+      PaymentOrderAccess orders, Providers providers, ProviderCalls calls, RetryingSubmitter log) {
     this.orders = orders;
     this.providers = providers;
     this.calls = calls;

@@ -10,6 +10,7 @@ import io.seatkeeper.server.payment.Standing.Authorised;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -163,7 +164,7 @@ class PaymentQueueTest {
     payments.pay(house.open(1), CARD).join();
     OrderName approved = house.open(2);
 
-    payments.pay(approved, CARD, "yes", null).join();
+    payments.pay(approved, CARD, List.of(), "yes", null).join();
 
     assertThat(payments.queuedCount()).isZero();
     assertThat(state(approved)).isEqualTo(OrderState.CAPTURED);

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
@@ -120,7 +121,8 @@ final class OpenOrderRules {
                   List.of(),
                   ShopNote.NONE,
                   0,
-                  TicketHistory.NONE));
+                  TicketHistory.NONE,
+                  PaymentAttempt.NONE));
     }
     order =
         OrderAnnotationRules.withAnnotations(order, order.annotations().withNote(command.note()));

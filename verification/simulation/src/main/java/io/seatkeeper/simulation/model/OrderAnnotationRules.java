@@ -134,7 +134,8 @@ final class OrderAnnotationRules {
             List.of(),
             marks.note(),
             0,
-            marks.tickets()));
+            marks.tickets(),
+            marks.attempt()));
   }
 
   /** A token lives a minute longer than its open order. */
@@ -190,7 +191,8 @@ final class OrderAnnotationRules {
             marks.failedRefunds(),
             marks.note(),
             marks.extendedUntilWallMillis(),
-            marks.tickets()));
+            marks.tickets(),
+            marks.attempt()));
   }
 
   /** An order after a refund came back; the same one when that is known. */
@@ -220,7 +222,8 @@ final class OrderAnnotationRules {
                 all,
                 marks.note(),
                 marks.extendedUntilWallMillis(),
-                marks.tickets()));
+                marks.tickets(),
+                marks.attempt()));
 
     OrderView open =
         marked

@@ -83,6 +83,8 @@ final class OrderRules {
       case ExtendReservation extend ->
           new Outcome.OrderConfirmed(
               update(extend, annotationRules::extendReservation).reference(), 0);
+      case OrderCommand.RecordPaymentAttempt _, OrderCommand.ConfirmExpiredOrder _ ->
+          throw new UnsupportedOperationException("not modelled yet");
       case RecordRefundFailure failure -> recordRefundFailure(failure);
     };
   }

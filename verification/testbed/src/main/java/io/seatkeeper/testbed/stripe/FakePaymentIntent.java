@@ -16,6 +16,10 @@ final class FakePaymentIntent {
   final List<Map<String, @Nullable Object>> refunds = new ArrayList<>();
   String status = "requires_payment_method";
   @Nullable FakeStripeCard card;
+  @Nullable FakeConfirmationToken token;
+  List<String> types = List.of("card");
+  String captureMethod = "manual";
+  boolean needsCapture = true;
   boolean declined;
   boolean disputed;
 
@@ -44,6 +48,23 @@ final class FakePaymentIntent {
     return List.of(states).contains(status);
   }
 
+  boolean redirects() {
+    return token != null && token.redirects();
+  }
+
+  /** Expands the payment method if a request asks for that. */
+  Map<String, @Nullable Object> toExpandedJsonMap(Map<String, String> form) {
+    Map<String, @Nullable Object> document = toJsonMap();
+    if (token != null
+        && !declined
+        && form.getOrDefault("expand[0]", "").endsWith("payment_method")) {
+      document.put(
+          "payment_method",
+          Map.of("id", "pm_" + id, "object", "payment_method", "type", token.method()));
+    }
+    return document;
+  }
+
   Map<String, @Nullable Object> toJsonMap() {
     Map<String, @Nullable Object> document = new LinkedHashMap<>();
     document.put("id", id);
@@ -53,7 +74,7 @@ final class FakePaymentIntent {
     document.put("amount_capturable", isOneOf("requires_capture") ? amount : 0);
     document.put("amount_received", isOneOf("succeeded") ? amount : 0);
     document.put("currency", currency);
-    document.put("capture_method", "manual");
+    document.put("capture_method", captureMethod);
     document.put("status", status);
     document.put("client_secret", clientSecret());
     document.put("latest_charge", card == null ? null : "ch_" + id);
@@ -61,8 +82,12 @@ final class FakePaymentIntent {
         "last_payment_error",
         declined ? Map.of("type", "card_error", "code", "card_declined") : null);
     document.put(
-        "next_action", isOneOf("requires_action") ? Map.of("type", "use_stripe_sdk") : null);
-    document.put("payment_method_types", List.of("card"));
+        "next_action",
+        isOneOf("requires_action")
+            ? Map.of("type", redirects() ? "redirect_to_url" : "use_stripe_sdk")
+            : null);
+    document.put("payment_method_types", types);
+    document.put("payment_method", token == null || declined ? null : "pm_" + id);
     document.put("metadata", metadata);
     document.put("livemode", live);
     return document;

@@ -34,7 +34,7 @@ final class FakeStripeAccount {
 
   private final boolean live;
   private final Map<String, FakePaymentIntent> payments = new LinkedHashMap<>();
-  private final Map<String, FakeStripeCard> tokens = new HashMap<>();
+  private final Map<String, FakeConfirmationToken> tokens = new HashMap<>();
   private final Set<String> usedTokens = new HashSet<>();
   private final FakeStripeEvents events;
   private int lastId;
@@ -53,10 +53,10 @@ final class FakeStripeAccount {
     events.emit("payment_intent." + type, intent.toJsonMap(), null);
   }
 
-  /** A token for a card, as Stripe's script makes it in the browser. */
-  synchronized String createCardToken(FakeStripeCard card) {
+  /** A token, as Stripe's script makes it in the browser. */
+  synchronized String createToken(FakeConfirmationToken collected) {
     String token = "ctoken_" + ++lastId;
-    tokens.put(token, card);
+    tokens.put(token, collected);
     return token;
   }
 
@@ -97,9 +97,9 @@ final class FakeStripeAccount {
     return ok(intent.toJsonMap());
   }
 
-  synchronized FakeStripeResponse retrieveIntent(String id) {
+  synchronized FakeStripeResponse retrieveIntent(String id, Map<String, String> form) {
     FakePaymentIntent intent = payments.get(id);
-    return intent == null ? notFound() : ok(intent.toJsonMap());
+    return intent == null ? notFound() : ok(intent.toExpandedJsonMap(form));
   }
 
   private static FakeStripeResponse notFound() {
@@ -120,36 +120,71 @@ final class FakeStripeAccount {
       return unexpectedState(intent);
     }
     String token = form.getOrDefault("confirmation_token", "");
-    FakeStripeCard card = tokens.get(token);
-    if (card == null) {
+    FakeConfirmationToken collected = tokens.get(token);
+    if (collected == null) {
       return invalidRequest("resource_missing");
+    }
+    String mismatch = collected.mismatch(intent, form);
+    if (mismatch != null) {
+      return invalidRequest(mismatch);
     }
     if (!usedTokens.add(token)) {
       return invalidRequest("confirmation_token_already_used");
     }
+    FakeStripeCard card = collected.card();
     intent.card = card;
+    intent.token = collected;
+    intent.types = collected.types();
+    intent.captureMethod = collected.captureMethod();
+    intent.needsCapture = collected.isManual(collected.method(), form);
     intent.declined = card == FakeStripeCard.DECLINED;
     if (intent.declined) {
       emitIntentEvent("payment_failed", intent);
       return error(402, "card_error", "card_declined", intent.toJsonMap());
     }
-    intent.status = card == FakeStripeCard.APPROVED ? "requires_action" : "requires_capture";
-    emitIntentEvent(
-        card == FakeStripeCard.APPROVED ? "requires_action" : "amount_capturable_updated", intent);
-    return ok(intent.toJsonMap());
+    if (card == FakeStripeCard.APPROVED || collected.redirects()) {
+      intent.status = "requires_action";
+      emitIntentEvent("requires_action", intent);
+    } else {
+      accept(intent);
+    }
+    return ok(intent.toExpandedJsonMap(form));
+  }
+
+  private void accept(FakePaymentIntent intent) {
+    intent.status = intent.needsCapture ? "requires_capture" : "succeeded";
+    emitIntentEvent(intent.needsCapture ? "amount_capturable_updated" : "succeeded", intent);
+  }
+
+  synchronized @Nullable FakePaymentIntent withSecret(String secret) {
+    FakePaymentIntent intent = payments.get(secret.replaceFirst("_secret_.*", ""));
+    return intent != null && intent.clientSecret().equals(secret) ? intent : null;
   }
 
   /** Completes the bank's challenge; false if none is pending. */
   synchronized boolean approve(String secret, boolean approved) {
-    for (FakePaymentIntent intent : payments.values()) {
-      if (intent.clientSecret().equals(secret) && intent.isOneOf("requires_action")) {
-        intent.status = approved ? "requires_capture" : "requires_payment_method";
-        intent.declined = !approved;
-        emitIntentEvent(approved ? "amount_capturable_updated" : "payment_failed", intent);
-        return true;
-      }
+    FakePaymentIntent intent = withSecret(secret);
+    if (intent == null || !intent.isOneOf("requires_action", "processing")) {
+      return false;
     }
-    return false;
+    intent.declined = !approved;
+    if (approved) {
+      accept(intent);
+    } else {
+      intent.status = "requires_payment_method";
+      emitIntentEvent("payment_failed", intent);
+    }
+    return true;
+  }
+
+  synchronized boolean startProcessing(String secret) {
+    FakePaymentIntent intent = withSecret(secret);
+    if (intent == null || !intent.isOneOf("requires_action")) {
+      return false;
+    }
+    intent.status = "processing";
+    emitIntentEvent("processing", intent);
+    return true;
   }
 
   synchronized FakeStripeResponse capture(String id) {
@@ -186,7 +221,7 @@ final class FakeStripeAccount {
     if (intent == null) {
       return notFound();
     }
-    if (intent.isOneOf("succeeded", "canceled")) {
+    if (intent.isOneOf("succeeded", "canceled", "processing")) {
       return unexpectedState(intent);
     }
     intent.status = "canceled";
@@ -293,7 +328,11 @@ final class FakeStripeAccount {
     refund.put("amount", amount);
     refund.put("currency", intent.currency);
     refund.put("payment_intent", intent.id);
-    refund.put("status", intent.card == FakeStripeCard.REFUNDED_LATER ? "pending" : "succeeded");
+    refund.put(
+        "status",
+        intent.card == FakeStripeCard.REFUNDED_LATER || intent.redirects()
+            ? "pending"
+            : "succeeded");
     boolean first = intent.refunds.isEmpty();
     intent.refunds.add(refund);
     events.emit("refund.created", new LinkedHashMap<>(refund), null);
@@ -326,7 +365,7 @@ final class FakeStripeAccount {
   synchronized FakeStripeResponse listPage(boolean refunds, Map<String, String> form) {
     List<Map<String, @Nullable Object>> all = new ArrayList<>();
     for (FakePaymentIntent intent : payments.values()) {
-      (refunds ? intent.refunds : List.of(intent.toJsonMap())).forEach(all::addFirst);
+      (refunds ? intent.refunds : List.of(intent.toExpandedJsonMap(form))).forEach(all::addFirst);
     }
     int from =
         1

@@ -6,6 +6,8 @@ import com.sun.net.httpserver.HttpExchange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +27,11 @@ final class FakeStripeBrowserApi {
       case "/stripe.js" -> send(exchange, "text/javascript", readResource("stripe.js"));
       case "/card.html", "/bank.html" ->
           send(exchange, "text/html", readResource(path.substring(1)));
-      case "/token" -> {
-        FakeStripeCard card = FakeStripeCard.of(body);
-        send(exchange, "text/plain", card == null ? "" : account.createCardToken(card));
+      case "/token" -> send(exchange, "text/plain", createToken(FakeStripeServer.parseForm(body)));
+      case "/return-url" -> {
+        FakePaymentIntent intent = account.withSecret(body);
+        FakeConfirmationToken token = intent == null ? null : intent.token;
+        send(exchange, "text/plain", token != null && token.redirects() ? token.returnUrl() : "");
       }
       case "/approved", "/refused" ->
           send(
@@ -39,6 +43,23 @@ final class FakeStripeBrowserApi {
         exchange.close();
       }
     }
+  }
+
+  private String createToken(Map<String, String> form) {
+    String method = form.getOrDefault("method", "");
+    FakeStripeCard card =
+        method.equals("card")
+            ? FakeStripeCard.of(form.getOrDefault("number", ""))
+            : FakeStripeCard.GOOD;
+    return card == null
+        ? ""
+        : account.createToken(
+            new FakeConfirmationToken(
+                method,
+                card,
+                List.of(form.getOrDefault("types", "").split(",")),
+                form.getOrDefault("captureMethod", ""),
+                form.getOrDefault("returnUrl", "")));
   }
 
   private static String readResource(String name) {

@@ -109,7 +109,22 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** Returns the token that a browser would get for a card. */
   public String token(FakeStripeCard card) {
-    return account.createCardToken(card);
+    return account.createToken(FakeConfirmationToken.ofCard(card));
+  }
+
+  /** The same for one method of a form that offers others beside cards. */
+  public String token(String method, List<String> offered, FakeStripeCard behaviour) {
+    List<String> types = new ArrayList<>(offered);
+    types.addFirst("card");
+    return account.createToken(
+        new FakeConfirmationToken(method, behaviour, types, "automatic", url()));
+  }
+
+  /**
+   * The buyer has paid, but the bank reports that only with {@link #approve}. Nobody can cancel it.
+   */
+  public boolean startProcessing(String secret) {
+    return account.startProcessing(secret);
   }
 
   /** Completes the bank's challenge for the payment with this client secret. */
@@ -354,7 +369,7 @@ public final class FakeStripeServer implements AutoCloseable {
                 searches
                     ? account.search(form.getOrDefault("query", ""))
                     : FakeStripeResponse.error(400, "invalid_request_error", "", null);
-            default -> account.retrieveIntent(id);
+            default -> account.retrieveIntent(id, form);
           };
       case "POST intent confirm" -> account.confirm(id, form);
       case "POST intent capture" -> account.capture(id);
@@ -369,7 +384,7 @@ public final class FakeStripeServer implements AutoCloseable {
     };
   }
 
-  private static Map<String, String> parseForm(@Nullable String text) {
+  static Map<String, String> parseForm(@Nullable String text) {
     Map<String, String> form = new LinkedHashMap<>();
     for (String field : text == null || text.isEmpty() ? new String[0] : text.split("&", -1)) {
       int equals = field.indexOf('=');

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment.stripe;
 
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.Standing;
@@ -14,6 +15,7 @@ final class PaymentStatusCache {
   private static final int MAX_ENTRIES = 200_000;
 
   private final Map<OrderName, CachedPayment> payments = BoundedMap.fifo(MAX_ENTRIES);
+  private final Map<OrderName, PaymentAttempt> attempts = BoundedMap.fifo(MAX_ENTRIES);
 
   /**
    * A cached payment.
@@ -36,5 +38,17 @@ final class PaymentStatusCache {
   /** Marks the status as unknown, so that the next lookup queries Stripe. */
   synchronized void invalidate(OrderName order, String payment) {
     payments.put(order, new CachedPayment(payment, null));
+  }
+
+  synchronized PaymentAttempt attemptOf(OrderName order) {
+    return attempts.getOrDefault(order, PaymentAttempt.NONE);
+  }
+
+  synchronized void putAttempt(OrderName order, PaymentAttempt attempt) {
+    attempts.put(order, attempt);
+    CachedPayment known = payments.get(order);
+    if (known == null || !known.payment.equals(attempt.payment())) {
+      invalidate(order, attempt.payment());
+    }
   }
 }

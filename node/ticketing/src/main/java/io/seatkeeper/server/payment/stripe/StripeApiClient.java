@@ -18,9 +18,11 @@ import com.stripe.param.EventListParams;
 import com.stripe.param.PaymentIntentCancelParams;
 import com.stripe.param.PaymentIntentCancelParams.CancellationReason;
 import com.stripe.param.PaymentIntentConfirmParams;
+import com.stripe.param.PaymentIntentConfirmParams.PaymentMethodOptions;
 import com.stripe.param.PaymentIntentCreateParams;
 import com.stripe.param.PaymentIntentCreateParams.CaptureMethod;
 import com.stripe.param.PaymentIntentListParams;
+import com.stripe.param.PaymentIntentRetrieveParams;
 import com.stripe.param.PaymentIntentSearchParams;
 import com.stripe.param.RefundCreateParams;
 import com.stripe.param.RefundListParams;
@@ -29,6 +31,7 @@ import com.stripe.service.PaymentIntentService;
 import com.stripe.service.RefundService;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.PaymentClock;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.retry.RetryAfter;
 import io.seatkeeper.server.retry.RetryPolicy;
 import java.time.Duration;
@@ -51,6 +54,9 @@ final class StripeApiClient {
   static final String PAYMENT = "seatkeeper_payment";
   static final String DIFFERENCE = "seatkeeper_difference";
   private static final String KIND = "seatkeeper_kind";
+  private static final String CARD = "card";
+  private static final String METHOD = "payment_method";
+  private static final Map<String, String> MANUAL = Map.of("capture_method", "manual");
 
   /** One deadline over all calls that a step takes. */
   static final Duration STEP_TIMEOUT = Duration.ofSeconds(25);
@@ -216,7 +222,7 @@ final class StripeApiClient {
             .setAmount(StripeAmount.fromMinorUnits(charge.currency(), charge.amount()))
             .setCurrency(charge.currency().toLowerCase(Locale.ROOT))
             .setCaptureMethod(CaptureMethod.MANUAL)
-            .addPaymentMethodType("card")
+            .addPaymentMethodType(CARD)
             .putMetadata(EVENT, charge.name().event())
             .putMetadata(ORDER, charge.name().reference())
             .putMetadata(PAYMENT, charge.idempotencyId());
@@ -237,11 +243,39 @@ final class StripeApiClient {
     return callWithRetry(Kind.READ, () -> intents.retrieve(payment));
   }
 
-  /** Confirms a payment with the page's confirmation token, which includes the return URL. */
-  PaymentIntent confirm(String payment, String token) throws StripeException, InterruptedException {
-    PaymentIntentConfirmParams params =
-        PaymentIntentConfirmParams.builder().setConfirmationToken(token).build();
-    return callWithRetry(Kind.CONFIRM, () -> intents.confirm(payment, params));
+  PaymentIntent fetchPaymentWithMethod(String payment)
+      throws StripeException, InterruptedException {
+    PaymentIntentRetrieveParams params =
+        PaymentIntentRetrieveParams.builder().addExpand(METHOD).build();
+    return callWithRetry(Kind.READ, () -> intents.retrieve(payment, params));
+  }
+
+  /**
+   * Confirms a payment with the page's confirmation token, which includes the return URL. The
+   * methods are set here because the create request cannot vary; they must equal those of the
+   * page's form.
+   */
+  PaymentIntent confirm(String payment, String token, List<PaymentMethod> offered)
+      throws StripeException, InterruptedException {
+    PaymentIntentConfirmParams.Builder params =
+        PaymentIntentConfirmParams.builder().setConfirmationToken(token);
+    if (!offered.isEmpty()) {
+      // Manual capture for the whole payment would exclude the immediate methods.
+      PaymentMethodOptions.Builder options =
+          PaymentMethodOptions.builder().putExtraParam(CARD, MANUAL);
+      params
+          .setCaptureMethod(PaymentIntentConfirmParams.CaptureMethod.AUTOMATIC)
+          .addPaymentMethodType(CARD)
+          .addExpand(METHOD);
+      for (PaymentMethod method : offered) {
+        params.addPaymentMethodType(method.apiName());
+        if (!method.isImmediate()) {
+          options.putExtraParam(method.apiName(), MANUAL);
+        }
+      }
+      params.setPaymentMethodOptions(options.build());
+    }
+    return callWithRetry(Kind.CONFIRM, () -> intents.confirm(payment, params.build()));
   }
 
   PaymentIntent capture(String payment) throws StripeException, InterruptedException {

@@ -6,6 +6,7 @@ import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.StripeError;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.server.payment.Card;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.NotDoneException;
@@ -17,6 +18,8 @@ import io.seatkeeper.server.payment.Standing.GivenUp;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
+import io.seatkeeper.server.payment.method.PaymentMethod;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +61,7 @@ final class StripePaymentIntents {
    *
    * @param begun the ID of the order's payment; empty if none is known
    */
-  Standing authorise(Charge charge, String begun, Card card)
+  Standing authorise(Charge charge, String begun, Card card, List<PaymentMethod> offered)
       throws StripeException, InterruptedException {
     PaymentIntent made = begun.isEmpty() ? create(charge) : client.fetchPayment(begun);
     cache.invalidate(charge.name(), made.getId());
@@ -68,10 +71,29 @@ final class StripePaymentIntents {
       throw NotDoneException.tooLate();
     }
     if (fresh) {
-      return confirm(charge, made.getId(), card);
+      return confirm(charge, made.getId(), card, offered);
     }
-    Standing before = cacheStatus(charge, made);
-    return before instanceof Declined ? cancelDeclined(charge, made.getId()) : before;
+    return resolve(charge, made);
+  }
+
+  /** Caches the status and the method of a payment that may have been confirmed elsewhere. */
+  Standing resolve(Charge charge, PaymentIntent intent)
+      throws StripeException, InterruptedException {
+    if (intent.getPaymentMethodTypes().size() > 1
+        && intent.getPaymentMethod() != null
+        && charge.payment().isEmpty()
+        && cache.attemptOf(charge.name()).isNone()) {
+      PaymentIntent expanded =
+          intent.getPaymentMethodObject() == null
+              ? client.fetchPaymentWithMethod(intent.getId())
+              : intent;
+      var used = expanded.getPaymentMethodObject();
+      if (used != null && PaymentMethod.fromApiName(used.getType()) != null) {
+        cache.putAttempt(charge.name(), new PaymentAttempt(intent.getId(), used.getType()));
+      }
+    }
+    Standing standing = cacheStatus(charge, intent);
+    return standing instanceof Declined ? cancelDeclined(charge, intent.getId()) : standing;
   }
 
   private PaymentIntent create(Charge charge) throws StripeException, InterruptedException {
@@ -82,12 +104,12 @@ final class StripePaymentIntents {
     }
   }
 
-  private Standing confirm(Charge charge, String payment, Card card)
+  private Standing confirm(Charge charge, String payment, Card card, List<PaymentMethod> offered)
       throws StripeException, InterruptedException {
     try {
-      PaymentIntent confirmed = client.confirm(payment, card.number());
+      PaymentIntent confirmed = client.confirm(payment, card.number(), offered);
       counter.onKnownToken();
-      return cacheStatus(charge, confirmed);
+      return resolve(charge, confirmed);
     } catch (CardException e) {
       counter.onKnownToken();
       LOG.debug("{} was declined: {}", charge.name(), e.getCode());
@@ -101,7 +123,7 @@ final class StripePaymentIntents {
       // Another node may have paid with the same token a moment ago.
       PaymentIntent now = reported == null ? client.fetchPayment(payment) : reported;
       if (reported != null || !now.getStatus().equals(UNPAID)) {
-        return cacheStatus(charge, now);
+        return resolve(charge, now);
       }
       LOG.error(
           "Stripe rejects card payment requests as invalid ({}, request {}); this may affect every"
@@ -172,7 +194,7 @@ final class StripePaymentIntents {
     return error == null || !UNEXPECTED.equals(error.getCode()) ? null : error.getPaymentIntent();
   }
 
-  Standing cacheStatus(Charge charge, PaymentIntent intent) {
+  private Standing cacheStatus(Charge charge, PaymentIntent intent) {
     if (intent.getLivemode() != (mode == Mode.LIVE)) {
       throw new IllegalStateException("the mode of Stripe's response does not match the keys");
     }

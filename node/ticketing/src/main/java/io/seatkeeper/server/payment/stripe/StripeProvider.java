@@ -4,6 +4,7 @@ import com.stripe.exception.AuthenticationException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Card;
@@ -24,6 +25,7 @@ import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.UnansweredException;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.time.Duration;
 import java.util.List;
@@ -173,7 +175,28 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
+  public boolean supports(PaymentMethod method) {
+    return true;
+  }
+
+  @Override
+  public PaymentAttempt attemptOf(Charge charge) {
+    return cache.attemptOf(charge.name());
+  }
+
+  @Override
+  public void resumeAttempt(Charge charge, PaymentAttempt attempt) {
+    cache.putAttempt(charge.name(), attempt);
+  }
+
+  @Override
   public Standing authorise(Charge charge, Card card) throws InterruptedException {
+    return authorise(charge, card, List.of());
+  }
+
+  @Override
+  public Standing authorise(Charge charge, Card card, List<PaymentMethod> offered)
+      throws InterruptedException {
     String fault = StripeAmount.validate(charge.currency(), charge.amount());
     if (fault != null) {
       counter.onInvalidPrice(charge.name(), fault);
@@ -188,7 +211,7 @@ public final class StripeProvider implements PaymentProvider {
       cache.invalidate(charge.name(), begun);
       return new Pending();
     }
-    return callStripeForUser(charge, () -> intents.authorise(charge, begun, card));
+    return callStripeForUser(charge, () -> intents.authorise(charge, begun, card, offered));
   }
 
   /**
@@ -232,7 +255,7 @@ public final class StripeProvider implements PaymentProvider {
     String payment = paymentIdOf(charge);
     return payment.isEmpty()
         ? new Unknown()
-        : callStripe(charge, () -> intents.cacheStatus(charge, client.fetchPayment(payment)));
+        : callStripe(charge, () -> intents.resolve(charge, client.fetchPayment(payment)));
   }
 
   @Override
@@ -274,7 +297,7 @@ public final class StripeProvider implements PaymentProvider {
           client.fetchPayment(approval.substring(0, approval.indexOf("_secret_")));
       Map<String, String> names = shown.getMetadata();
       if (names != null && charge.idempotencyId().equals(names.get(StripeApiClient.PAYMENT))) {
-        intents.cacheStatus(charge, shown);
+        intents.resolve(charge, shown);
       }
     } catch (StripeException e) {
       LOG.debug(

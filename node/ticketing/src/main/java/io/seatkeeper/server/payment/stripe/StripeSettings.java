@@ -28,6 +28,7 @@ public record StripeSettings(
   /** Matches the API version that the library uses. */
   private static final String SCRIPT = "https://js.stripe.com/clover/stripe.js";
 
+  private static final List<String> LINK = List.of("https://link.com", "https://*.link.com");
   private static final int CALLS_PER_SECOND = 25;
   private static final Duration SWEEP_EVERY = Duration.ofMinutes(1);
   private static final Duration EVENTS_EVERY = Duration.ofMinutes(5);
@@ -60,8 +61,10 @@ public record StripeSettings(
     List<String> scripts = List.of("https://js.stripe.com", "https://*.js.stripe.com");
     List<String> frames = new ArrayList<>(scripts);
     frames.add("https://hooks.stripe.com");
-    return new CardForm(
-        keys.publishable(), script, scripts, frames, List.of("https://api.stripe.com"));
+    frames.addAll(LINK);
+    List<String> calls = new ArrayList<>(List.of(API));
+    calls.addAll(LINK);
+    return new CardForm(keys.publishable(), script, scripts, frames, calls);
   }
 
   /** A copy that uses a fake in place of Stripe; unchanged for an empty URL. */

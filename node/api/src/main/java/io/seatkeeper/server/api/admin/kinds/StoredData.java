@@ -31,6 +31,7 @@ import io.seatkeeper.server.api.shop.changes.DepartedChanges;
 import io.seatkeeper.server.api.shop.changes.DepartedEvent;
 import io.seatkeeper.server.api.shop.changes.WebhookStore;
 import io.seatkeeper.server.api.shop.checkout.AddressLimit;
+import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
 import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.shop.mails.EventReminders;
@@ -112,6 +113,7 @@ public final class StoredData {
               PictureStore.KIND,
               OrganiserProfileStore.KIND,
               Appearance.KIND,
+              EnabledMethods.KIND,
               CustomTextStore.KIND,
               SellerRequests.SELLER,
               ReceiptNumbers.PREFIXES,

@@ -222,7 +222,8 @@ final class LaterEvents {
             new TicketHistory(
                 marks.tickets().changes().stream()
                     .map(change -> change.withEvent(restoredNumber(change.event())))
-                    .toList())));
+                    .toList()),
+            marks.attempt()));
   }
 
   private OrderCorrectionHistory renumberEvents(OrderCorrectionHistory corrections) {

@@ -3,12 +3,15 @@ package io.seatkeeper.server.api.inventory.salesrules;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
 
 /** Lets later features take part in the steps of an order, whichever entry point takes them. */
 public final class OrderHooks {
 
   private final List<Hook> payments = new CopyOnWriteArrayList<>();
   private final List<Hook> exchanges = new CopyOnWriteArrayList<>();
+
+  private volatile BiPredicate<EventMetadata, String> lateBookingRule = (_, _) -> false;
 
   /** Not called on event loops. */
   @FunctionalInterface
@@ -36,5 +39,14 @@ public final class OrderHooks {
     for (Hook hook : exchanges) {
       hook.run(event, reference);
     }
+  }
+
+  /** Sets the rule for whether an order that is paid after its expiry may be booked. */
+  public void setLateBookingRule(BiPredicate<EventMetadata, String> rule) {
+    lateBookingRule = rule;
+  }
+
+  public boolean allowsLateBooking(EventMetadata event, String reference) {
+    return lateBookingRule.test(event, reference);
   }
 }

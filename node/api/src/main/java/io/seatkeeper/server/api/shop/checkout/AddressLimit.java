@@ -59,8 +59,12 @@ public final class AddressLimit implements MoveParticipant {
   record LimitedEvent(int number, String key, int limit, Venue venue) {
     int quantityIn(OrderView order) {
       boolean active = order.state() == OrderState.OPEN || order.state().isBooked();
+      return active ? orderedIn(order) : 0;
+    }
+
+    int orderedIn(OrderView order) {
       return order.lines().stream()
-          .filter(line -> active && line.event() == number)
+          .filter(line -> line.event() == number)
           .mapToInt(
               line ->
                   venue.areaOf(line.object()) < 0

@@ -135,6 +135,15 @@ public final class CheckoutGuard {
         .toList();
   }
 
+  /** Whether an address could also have the tickets of an order that has ended. */
+  boolean isWithinLimit(LoadedOrder ended, String mail) {
+    return limitedEvents(ended).stream()
+        .allMatch(
+            each ->
+                limit.usedQuantity(ended.event(), each, mail) + each.orderedIn(ended.order())
+                    <= each.limit());
+  }
+
   /** Whether an address can still buy so many tickets for an event. */
   public boolean isWithinLimit(EventMetadata event, String mail, int tickets) {
     return !limitsByMail(event.workspace(), event.key())

@@ -119,7 +119,8 @@ public final class OrderBodies {
       @ApiDoc("The shop's own reference. Secret key only.") @Nullable String reference,
       @ApiDoc("The shop's own metadata. Secret key only.") @Nullable Map<String, String> metadata,
       @ApiDoc("The basket that the order belongs to. Secret key only.") @Nullable String basket,
-      @Nullable PaymentLine paymentLine) {
+      @Nullable PaymentLine paymentLine,
+      @Nullable UsedPaymentMethod paymentMethod) {
     public Order withApproval(@Nullable String secret) {
       return withPaymentStatus(secret, paymentLine);
     }
@@ -162,7 +163,8 @@ public final class OrderBodies {
           reference,
           metadata,
           basket,
-          line);
+          line,
+          paymentMethod);
     }
   }
 
@@ -177,6 +179,24 @@ public final class OrderBodies {
               "Whether the order will still be open by then. If not, a payment is rejected"
                   + " immediately.")
           boolean inTime) {}
+
+  @Json
+  @ResponseSchema(
+      "The order's online payment method; absent for cards. While the order is open, the buyer has"
+          + " yet to complete the payment.")
+  public record UsedPaymentMethod(
+      @ApiDoc("The method's key, such as ideal or paypal. More may be added.") String method,
+      @ApiDoc("The display name.") String name,
+      @ApiDoc(
+              value =
+                  "When the provider stops making refunds; absent before payment, and if there is"
+                      + " no limit.",
+              format = "date-time")
+          @Nullable String refundableUntil,
+      @ApiDoc(
+              "Whether the money arrived after the order had ended. It is then refunded"
+                  + " automatically.")
+          boolean late) {}
 
   @Json
   @ResponseSchema
@@ -292,7 +312,10 @@ public final class OrderBodies {
       @ApiDoc("The order key; not needed with the shop's secret key.")
           @FieldLimits(min = 1, max = KEY)
           @Nullable String key,
-      @ApiDoc("The card to pay with; omit it for a free order.") @Nullable PaymentCard card,
+      @ApiDoc(
+              "The card to pay with; omit it for a free order, or to continue with its"
+                  + " paymentMethod.")
+          @Nullable PaymentCard card,
       @ApiDoc("The method for paying later instead. The places are booked immediately.")
           @FieldLimits(allowed = {"transfer", "counter"})
           @Nullable String way,
@@ -311,7 +334,12 @@ public final class OrderBodies {
   public record PaymentCard(
       @ApiDoc("The card's number, with or without spaces, or the provider's token for a card.")
           @FieldLimits(min = 8, max = 255)
-          String number) {
+          String number,
+      @ApiDoc(
+              "The methods that the provider's form offered beside cards, from the event's"
+                  + " payment-ways. The token may stand for any of them.")
+          @FieldLimits(max = 20, maxItemLength = 40)
+          @Nullable List<String> methods) {
     /** Keeps the number out of logs. */
     @Override
     public String toString() {

@@ -94,6 +94,7 @@ public final class OrderEndpoints {
   private ApiResponse read(Exchange exchange) {
     String reference = pathReference(exchange);
     Order order = orderService.readOrderBody(exchange, reference);
+    operations.refreshPayment(order);
     return ApiResponse.json(200, paymentQueueStatus.withPosition(exchange.param("event"), order));
   }
 

@@ -19,10 +19,13 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.DuePayment;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Refund;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.UsedPaymentMethod;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.payment.method.OrderPayment;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -31,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -164,7 +168,19 @@ public final class OrderMapper {
         note.reference().isEmpty() ? null : note.reference(),
         note.metadata().isEmpty() ? null : OrderMetadataMapper.parseMetadata(note),
         note.basket().isEmpty() ? null : note.basket(),
-        null);
+        null,
+        paymentMethod(order));
+  }
+
+  private static @Nullable UsedPaymentMethod paymentMethod(OrderView order) {
+    PaymentMethod method = OrderPayment.methodOf(order);
+    return method == null
+        ? null
+        : new UsedPaymentMethod(
+            method.apiName(),
+            method.displayName(),
+            Objects.toString(OrderPayment.refundableUntil(order), null),
+            OrderPayment.isLate(order));
   }
 
   private Corrected mapCorrections(OrderView order) {

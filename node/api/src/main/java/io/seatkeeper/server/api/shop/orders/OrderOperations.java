@@ -100,6 +100,16 @@ public final class OrderOperations {
     return reply;
   }
 
+  /** A buyer who returns from a bank's page reads the order, and may be ahead of the webhook. */
+  void refreshPayment(OrderBodies.Order read) {
+    if (read.paymentMethod() != null
+        && Stream.of(OrderState.OPEN, OrderState.EXPIRED)
+            .map(OrderMapper::formatState)
+            .anyMatch(read.state()::equals)) {
+      payments.refresh(new OrderName(read.event(), read.order()));
+    }
+  }
+
   /** Ends an open order; its hold token keeps the places. */
   public Reply fail(LoadedOrder order, @Nullable RequestKey key) throws InterruptedException {
     return submitStep(order, key, FailOrder::new);

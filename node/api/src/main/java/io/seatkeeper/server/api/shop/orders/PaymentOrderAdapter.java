@@ -44,6 +44,11 @@ record PaymentOrderAdapter(OrderService orders, Restores restores, EventHomes ho
   }
 
   @Override
+  public boolean allowsLateBooking(OrderName name) {
+    return orders.hooks().allowsLateBooking(findEvent(name), name.reference());
+  }
+
+  @Override
   public Outcome submit(OrderName name, Step step) throws InterruptedException {
     String reference = name.reference();
     return orders

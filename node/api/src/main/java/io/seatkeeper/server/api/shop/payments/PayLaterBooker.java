@@ -53,6 +53,12 @@ final class PayLaterBooker {
     if (order.state() != OrderState.OPEN) {
       return;
     }
+    if (!order.annotations().attempt().isNone()) {
+      throw Problems.invalidValue(
+          "/way",
+          "An online payment of this order is in progress. Cancel it with payment/cancellation,"
+              + " then order again.");
+    }
     if (order.isFree()) {
       throw Problem.of(Rejection.PAYMENT_NOT_NEEDED, order.reference()).toException();
     }

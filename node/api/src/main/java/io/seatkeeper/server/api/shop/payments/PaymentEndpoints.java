@@ -38,6 +38,7 @@ import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
 import io.seatkeeper.server.payment.Standing.Declined;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
@@ -100,12 +101,18 @@ public final class PaymentEndpoints {
             .returning(200, Order.class)
             .returning(202, Order.class)
             .handleOnLoop(this::pay),
+        Route.post("/v1/events/{event}/orders/{order}/payment/cancellation", ORDER, PUBLIC)
+            .allowing(BOX_OFFICE)
+            .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
+            .accepting(Shown.class)
+            .returning(200, Order.class)
+            .handle(exchange -> act(exchange, payments::abandon)),
         Route.post("/v1/events/{event}/orders/{order}/refund", ORDER, SECRET)
             .allowing(BOX_OFFICE)
             .with(RETURNS_TOKEN)
             .accepting(Shown.class)
             .returning(200, Order.class)
-            .handle(this::refund));
+            .handle(exchange -> act(exchange, payments::refund)));
   }
 
   private void pay(Exchange exchange) {
@@ -144,7 +151,8 @@ public final class PaymentEndpoints {
       payLater.book(found, Objects.requireNonNull(Way.fromApiName(body.way())), key);
       return completedPayment(event, reference);
     }
-    if (!found.order().isFree()) {
+    boolean resumes = card == null && !found.order().annotations().attempt().isNone();
+    if (!found.order().isFree() && !resumes) {
       validateCard(event, card);
       if (!exchange.credential().secret() && !methods.settingsOf(event).hasCard()) {
         throw Problems.invalidValue(
@@ -158,8 +166,26 @@ public final class PaymentEndpoints {
       return completedPayment(event, reference);
     }
     CompletableFuture<Standing> flight =
-        payments.pay(name, card, Objects.requireNonNullElse(body.approval(), ""), key);
+        payments.pay(
+            name,
+            card,
+            offeredMethods(found, body),
+            Objects.requireNonNullElse(body.approval(), ""),
+            key);
     return new PendingPayment(event.key(), reference, owes, flight, timeoutMillis(name));
+  }
+
+  /** A payment that has started continues, even if its method has been disabled since. */
+  private List<PaymentMethod> offeredMethods(OrderService.LoadedOrder found, NewPayment body) {
+    OrderView order = found.order();
+    List<String> names = body.card() == null ? null : body.card().methods();
+    boolean starts =
+        order.state() == OrderState.OPEN
+            && body.approval() == null
+            && order.annotations().attempt().isNone();
+    return names == null || !starts
+        ? List.of()
+        : methods.requireOffered(found.event(), order, names);
   }
 
   /** The sales log is never erased, so it gets no unsalted digest of a buyer's details. */
@@ -271,15 +297,20 @@ public final class PaymentEndpoints {
         : stamped;
   }
 
-  private ApiResponse refund(Exchange exchange) throws InterruptedException {
+  @FunctionalInterface
+  private interface PaymentAction {
+    void run(OrderName order) throws InterruptedException;
+  }
+
+  private ApiResponse act(Exchange exchange, PaymentAction action) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderService.authorise(event, reference, exchange.credential(), body.key());
-    payments.refund(new OrderName(event.key(), reference));
+    action.run(new OrderName(event.key(), reference));
     OrderService.LoadedOrder found = orderService.find(event, reference);
     return CommandDispatcher.withCausalToken(
-        ApiResponse.json(200, found.toBody(exchange, true)),
+        ApiResponse.json(200, found.toBody(exchange, exchange.credential().secret())),
         found.event().shard().status().token());
   }
 }

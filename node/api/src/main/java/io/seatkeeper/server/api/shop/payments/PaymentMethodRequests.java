@@ -84,7 +84,19 @@ public final class PaymentMethodRequests {
       @ApiDoc("The payment method.") @FieldLimits(allowed = {"card", "transfer", "counter"})
           String way,
       @ApiDoc(value = "The payment deadline for an order placed now.", format = "date-time")
-          @Nullable String until) {}
+          @Nullable String until,
+      @ApiDoc("For card: the other methods in the provider's form; absent if there are none.")
+          @Nullable List<OfferedMethod> methods) {}
+
+  @Json
+  @ResponseSchema
+  public record OfferedMethod(
+      @ApiDoc("The method's key, such as ideal or paypal. More may be added.") String method,
+      @ApiDoc("The display name.") String name,
+      @ApiDoc(
+              "The highest order total, in minor units; absent if the method has no limit of its"
+                  + " own.")
+          @Nullable Long maxAmount) {}
 
   /**
    * All that a buyer needs to pay an order that is booked.

@@ -2,15 +2,18 @@ package io.seatkeeper.server.api.shop.payments;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.BankTransfer;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Counter;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Instructions;
+import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.OfferedMethod;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.OfferedWay;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.auth.PagePublicApiKey;
@@ -26,6 +29,9 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OfflinePayment.Way;
 import io.seatkeeper.server.payment.PageSalePolicy;
+import io.seatkeeper.server.payment.PaymentProvider;
+import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -59,12 +65,17 @@ public final class PaymentMethods {
   private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
 
   private final DocumentStore<Ways> store;
+  private final DocumentStore<EnabledMethods> enabled;
   private final EventDetailsStore eventDetails;
   private final PageSalePolicy policy;
 
   public PaymentMethods(
-      DocumentStore<Ways> store, EventDetailsStore eventDetails, PageSalePolicy policy) {
+      DocumentStore<Ways> store,
+      DocumentStore<EnabledMethods> enabled,
+      EventDetailsStore eventDetails,
+      PageSalePolicy policy) {
     this.store = store;
+    this.enabled = enabled;
     this.eventDetails = eventDetails;
     this.policy = policy;
   }
@@ -99,13 +110,57 @@ public final class PaymentMethods {
   List<OfferedWay> availableMethods(EventMetadata metadata, Instant now) {
     List<OfferedWay> offered = new ArrayList<>();
     if (settingsOf(metadata).hasCard() && policy.test(metadata.mode())) {
-      offered.add(new OfferedWay(CARD, null));
+      List<OfferedMethod> online =
+          onlineMethods(metadata).stream()
+              .map(
+                  method ->
+                      new OfferedMethod(method.apiName(), method.displayName(), method.maxAmount()))
+              .toList();
+      offered.add(new OfferedWay(CARD, null, online.isEmpty() ? null : online));
     }
     for (Way way : List.of(Way.TRANSFER, Way.COUNTER)) {
       Instant until = paymentDeadline(metadata, way, now);
       if (until != null) {
-        offered.add(new OfferedWay(way.apiName(), until.toString()));
+        offered.add(new OfferedWay(way.apiName(), until.toString(), null));
       }
+    }
+    return offered;
+  }
+
+  /** The methods that the provider's form offers beside cards, in the event's currency. */
+  List<PaymentMethod> onlineMethods(EventMetadata event) {
+    List<String> names = enabled.get(event.workspace(), EnabledMethods.NAME).record().methods();
+    PaymentProvider provider = policy.providers().of(event.mode());
+    if (names.isEmpty()
+        || provider == null
+        || !VersionedFeature.PAYMENT_ATTEMPTS.isEnabledAt(
+            event.shard().read(ShardView::behaviourVersion))) {
+      return List.of();
+    }
+    String currency = event.readOr("", (_, state) -> state.prices().currency());
+    return Stream.of(PaymentMethod.values())
+        .filter(
+            method ->
+                names.contains(method.apiName())
+                    && provider.supports(method)
+                    && method.accepts(currency, 0))
+        .toList();
+  }
+
+  /** Resolves the methods of a buyer's form. The provider requires exactly that list. */
+  List<PaymentMethod> requireOffered(EventMetadata event, OrderView order, List<String> names) {
+    List<PaymentMethod> offered =
+        onlineMethods(event).stream()
+            .filter(
+                method ->
+                    names.contains(method.apiName())
+                        && method.accepts(order.currency(), order.total()))
+            .toList();
+    if (offered.size() != names.size()) {
+      throw Problems.invalidValue(
+          "/card/methods",
+          "A payment method is not available for this order, and nothing was charged. Read the"
+              + " event's payment-ways, and show the form again.");
     }
     return offered;
   }

@@ -8,6 +8,8 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
+import io.seatkeeper.server.api.shop.checkout.LateBookingRule;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
@@ -44,10 +46,17 @@ public final class PaymentsFeature extends ApiFeature {
     PaymentSettings settings = context.payments();
     paymentMethods =
         new PaymentMethods(
-            context.stores().of(PaymentMethods.KIND), eventDetails, context.pageSale());
+            context.stores().of(PaymentMethods.KIND),
+            context.stores().of(EnabledMethods.KIND),
+            eventDetails,
+            context.pageSale());
     OnlineBookingRule online =
         new OnlineBookingRule(checkoutSettings, eventDetails, paymentMethods);
     onlineSale.setRule(online::closureAt, online::changeCount);
+    orders
+        .hooks()
+        .setLateBookingRule(
+            new LateBookingRule(orders, context.personalData(), checkoutGuard, onlineSale)::allows);
     tills =
         new TillStore(
             context.shards(),

@@ -1,0 +1,42 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
+import java.util.stream.Stream;
+
+/**
+ * Decides whether an order that is paid after its expiry is still wanted, and may still be sold.
+ */
+public record LateBookingRule(
+    OrderService orders,
+    PersonalDataStore personalData,
+    CheckoutGuard checkout,
+    OnlineSaleGate onlineSale) {
+  public boolean allows(EventMetadata event, String reference) {
+    LoadedOrder late = orders.find(event, reference);
+    StoredBuyer stored = personalData.buyer(event.workspace(), event.group(), reference);
+    String mail = stored == null ? "" : stored.buyer().mail();
+    return !onlineSale.isClosed(event)
+        && (mail.isEmpty() || (!hasOrderedAgain(late, mail) && checkout.isWithinLimit(late, mail)));
+  }
+
+  /** A buyer who saw the order expire and placed another does not want both. */
+  private boolean hasOrderedAgain(LoadedOrder late, String mail) {
+    String workspace = late.event().workspace();
+    return personalData.index().recordsWithAddress(workspace, mail).stream()
+        .filter(PersonalDataStore.ORDER::matches)
+        .map(PersonalDataStore.ORDER::parse)
+        .filter(buyer -> late.eventKeys().contains(buyer.event()))
+        .flatMap(
+            buyer -> Stream.ofNullable(orders.findOrNull(workspace, buyer.event(), buyer.order())))
+        .anyMatch(
+            other ->
+                other.order().openedWallMillis() > late.order().openedWallMillis()
+                    && OrderOperations.hasPlaces(other.order(), other.event().number()));
+  }
+}

@@ -1,0 +1,166 @@
+package io.seatkeeper.server.payment;
+
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.FailOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
+import io.seatkeeper.core.command.OrderCommand.RecordRefund;
+import io.seatkeeper.core.command.OrderCommand.VoidOrder;
+import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.PaymentAttempt;
+import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
+import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
+import io.seatkeeper.server.payment.PaymentOrderAccess.RetryingSubmitter;
+import io.seatkeeper.server.payment.Standing.Authorised;
+import io.seatkeeper.server.payment.Standing.Declined;
+import io.seatkeeper.server.payment.Standing.GivenUp;
+import io.seatkeeper.server.payment.Standing.Returned;
+import io.seatkeeper.server.payment.Standing.Taken;
+import io.seatkeeper.server.problem.Problem;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the steps that {@link NextPaymentStep} decides, in the log and at the provider. */
+final class PaymentStepRunner {
+  private static final Logger LOG = LoggerFactory.getLogger(PaymentStepRunner.class);
+  private static final int MAX_STEPS = 8;
+
+  private final PaymentOrderAccess orders;
+  private final ProviderCalls calls;
+  private final RetryingSubmitter log;
+  private final AtomicLong duplicateRefunds = new AtomicLong();
+
+  PaymentStepRunner(PaymentOrderAccess orders, ProviderCalls calls, RetryingSubmitter log) {
+    this.orders = orders;
+    this.calls = calls;
+    this.log = log;
+  }
+
+  long duplicateRefunds() {
+    return duplicateRefunds.get();
+  }
+
+  /** Takes steps until the log and the provider agree. */
+  Standing run(
+      OrderName name,
+      OrderContext first,
+      PaymentProvider provider,
+      Standing firstStanding,
+      @Nullable RequestKey key)
+      throws InterruptedException {
+    OrderContext ordered = recordAttempt(name, first, provider);
+    boolean triedLate = false;
+    Standing standing = firstStanding;
+    for (int steps = 0; steps < MAX_STEPS; steps++) {
+      NextPaymentStep.Step step =
+          triedLate
+              ? NextPaymentStep.decideWithoutLateBooking(ordered.order(), standing)
+              : NextPaymentStep.decide(ordered.order(), standing);
+      if (step == NextPaymentStep.Step.CONFIRM_LATE) {
+        triedLate = true;
+        ordered = confirmLate(name, ordered);
+        continue;
+      }
+      if (step == NextPaymentStep.Step.NOTHING) {
+        PaymentApprovalOrderExtender.extendIfNeeded(orders, name, ordered, standing);
+        return standing;
+      }
+      PaymentOrderAccess.Step logged = toLogStep(step, standing, key);
+      if (logged == null) {
+        Standing next = runProviderStep(step, provider, Charge.of(name, ordered));
+        if (next.equals(standing)) {
+          return standing;
+        }
+        standing = next;
+        continue;
+      }
+      Outcome outcome = log.submit(name, logged);
+      OrderContext then = orders.find(name);
+      boolean still = then != null && then.order().state() == ordered.order().state();
+      if (then == null || (still && outcome instanceof Refused)) {
+        LOG.warn("The payment of {} has stalled at {}: {}", name, step, outcome);
+        return standing;
+      }
+      ordered = then;
+    }
+    return standing;
+  }
+
+  /** A failure here keeps the approval from the buyer, so no money moves for an unknown attempt. */
+  private OrderContext recordAttempt(OrderName name, OrderContext ordered, PaymentProvider provider)
+      throws InterruptedException {
+    PaymentAttempt attempt = provider.attemptOf(Charge.of(name, ordered));
+    if (attempt.isNone() || !ordered.order().annotations().attempt().isNone()) {
+      return ordered;
+    }
+    Outcome outcome =
+        log.submit(
+            name,
+            (event, order) ->
+                new RecordPaymentAttempt(event, order, attempt.payment(), attempt.method()));
+    if (outcome instanceof Refused refused) {
+      throw Problem.of(refused).toException();
+    }
+    return Objects.requireNonNullElse(orders.find(name), ordered);
+  }
+
+  private OrderContext confirmLate(OrderName name, OrderContext expired)
+      throws InterruptedException {
+    if (orders.allowsLateBooking(name)
+        && log.submit(name, ConfirmExpiredOrder::new) instanceof Refused refused) {
+      LOG.info("{} was paid after its expiry, and cannot have its places: {}", name, refused);
+    }
+    return Objects.requireNonNullElse(orders.findLatest(name), expired);
+  }
+
+  /** The command for a step in the log; null for a step at the provider. */
+  private static PaymentOrderAccess.@Nullable Step toLogStep(
+      NextPaymentStep.Step step, Standing standing, @Nullable RequestKey key) {
+    return switch (step) {
+      case CONFIRM ->
+          new KeyedStep(
+              (event, order) -> new ConfirmOrder(event, order, paymentReference(standing)), key);
+      case FAIL -> FailOrder::new;
+      case VOID -> VoidOrder::new;
+      case RECORD_PAYMENT ->
+          (event, order) -> new RecordPayment(event, order, paymentReference(standing));
+      case RECORD_REFUND ->
+          (event, order) -> new RecordRefund(event, order, ((Returned) standing).refund());
+      case CAPTURE, GIVE_UP, REFUND, REFUND_LATE, CONFIRM_LATE, NOTHING -> null;
+    };
+  }
+
+  private static String paymentReference(Standing standing) {
+    return switch (standing) {
+      case Authorised(String payment) -> payment;
+      case Taken(String payment) -> payment;
+      default -> throw new IllegalStateException("no payment reference in status " + standing);
+    };
+  }
+
+  private Standing runProviderStep(
+      NextPaymentStep.Step step, PaymentProvider provider, Charge charge)
+      throws InterruptedException {
+    return switch (step) {
+      case CAPTURE -> {
+        Standing captured = calls.call(() -> provider.capture(charge));
+        yield captured instanceof Declined ? new GivenUp(charge.payment()) : captured;
+      }
+      case GIVE_UP -> calls.call(() -> provider.giveUp(charge));
+      case REFUND_LATE -> calls.call(() -> provider.refund(charge));
+      case REFUND -> {
+        LOG.warn(
+            "{} was paid twice; refunding the second payment through the provider", charge.name());
+        duplicateRefunds.incrementAndGet();
+        yield calls.call(() -> provider.refund(charge));
+      }
+      default -> throw new IllegalStateException(step + " is a step for the log, not the provider");
+    };
+  }
+}

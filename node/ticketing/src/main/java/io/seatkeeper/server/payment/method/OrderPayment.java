@@ -1,0 +1,45 @@
+package io.seatkeeper.server.payment.method;
+
+import io.seatkeeper.core.order.PaymentAttempt;
+import io.seatkeeper.core.state.OrderView;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** What follows from the method with which an order is paid. */
+public final class OrderPayment {
+  private OrderPayment() {}
+
+  /** The method of its own payment, complete or not; null for cards and offline payments. */
+  public static @Nullable PaymentMethod methodOf(OrderView order) {
+    return methodOf(
+        order,
+        order.payment().isEmpty() ? order.annotations().attempt().payment() : order.payment());
+  }
+
+  /** The same for any of its payments. */
+  public static @Nullable PaymentMethod methodOf(OrderView order, String payment) {
+    PaymentAttempt attempt = order.annotations().attempt();
+    return attempt.isNone() || !attempt.payment().equals(payment)
+        ? null
+        : PaymentMethod.fromApiName(attempt.method());
+  }
+
+  /**
+   * The end of the provider's refund period; null if there is none. It counts from the order's
+   * opening, minutes before the payment.
+   */
+  public static @Nullable Instant refundableUntil(OrderView order) {
+    PaymentMethod method = methodOf(order, order.payment());
+    Duration period = method == null ? null : method.refundPeriod();
+    return period == null ? null : Instant.ofEpochMilli(order.openedWallMillis()).plus(period);
+  }
+
+  /** Whether its money arrived after it had ended. Every order that was paid has a receipt. */
+  public static boolean isLate(OrderView order) {
+    return order.wasCaptured()
+        && !order.isPaid()
+        && order.receipt() == 0
+        && methodOf(order) != null;
+  }
+}

@@ -1,0 +1,83 @@
+package io.seatkeeper.server.payment.method;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** The online payment methods that can be offered beside cards, with Stripe's limits. */
+public enum PaymentMethod {
+  PAYPAL(
+      "PayPal", Capture.SEPARATE, 180, "AUD CAD CHF CZK DKK EUR GBP HKD NOK NZD PLN SEK SGD USD"),
+  KLARNA("Klarna", Capture.SEPARATE, 180, "AUD CAD CHF CZK DKK EUR GBP NOK NZD PLN RON SEK USD"),
+  LINK("Link", Capture.SEPARATE, 0, ""),
+  IDEAL("iDEAL", Capture.IMMEDIATE, 180, "EUR"),
+  BANCONTACT("Bancontact", Capture.IMMEDIATE, 180, "EUR"),
+  EPS("EPS", Capture.IMMEDIATE, 180, "EUR"),
+  TWINT("TWINT", Capture.IMMEDIATE, 180, "CHF");
+
+  private static final long TWINT_MAX_AMOUNT = 500_000;
+
+  private final String displayName;
+  private final Capture capture;
+  private final int refundDays;
+  private final String currencies;
+
+  private enum Capture {
+    SEPARATE,
+    IMMEDIATE
+  }
+
+  PaymentMethod(String displayName, Capture capture, int refundDays, String currencies) {
+    this.displayName = displayName;
+    this.capture = capture;
+    this.refundDays = refundDays;
+    this.currencies = currencies;
+  }
+
+  /** Its name in our API, in the log and at Stripe. */
+  public String apiName() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Its brand name, in every language. */
+  public String displayName() {
+    return displayName;
+  }
+
+  /** Whether the money moves without an authorisation, so that only a refund undoes it. */
+  public boolean isImmediate() {
+    return capture == Capture.IMMEDIATE;
+  }
+
+  /** The time for which a payment can be refunded; null for no limit. */
+  public @Nullable Duration refundPeriod() {
+    return refundDays == 0 ? null : Duration.ofDays(refundDays);
+  }
+
+  /** Its ISO 4217 currencies; empty for all. */
+  public List<String> currencies() {
+    return currencies.isEmpty() ? List.of() : List.of(currencies.split(" "));
+  }
+
+  /** The highest payment, in minor units; null if only the limit for cards applies. */
+  public @Nullable Long maxAmount() {
+    return this == TWINT ? TWINT_MAX_AMOUNT : null;
+  }
+
+  public boolean accepts(String currency, long amount) {
+    Long max = maxAmount();
+    return (currencies.isEmpty() || currencies().contains(currency))
+        && (max == null || amount <= max);
+  }
+
+  /** Returns null for cards, and for any unknown name. */
+  public static @Nullable PaymentMethod fromApiName(String name) {
+    for (PaymentMethod method : values()) {
+      if (method.apiName().equals(name)) {
+        return method;
+      }
+    }
+    return null;
+  }
+}
