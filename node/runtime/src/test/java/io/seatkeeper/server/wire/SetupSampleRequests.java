@@ -14,6 +14,8 @@ final class SetupSampleRequests {
         {"name":"Old Harbour Theatre","country":"CH"}
         """);
     change.add("GET", path, null);
+    change.add("GET", "/v1/payment-methods", null);
+    change.add("PUT", "/v1/payment-methods", "{\"methods\":[]}");
     change.add(
         "POST",
         path + "/mail/tests",

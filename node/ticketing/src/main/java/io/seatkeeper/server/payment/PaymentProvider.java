@@ -1,6 +1,7 @@
 package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.order.PaymentAttempt;
+import io.seatkeeper.server.payment.method.MerchantAccount;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,11 @@ public interface PaymentProvider {
   default Standing authorise(Charge charge, Card card, List<PaymentMethod> offered)
       throws InterruptedException {
     return authorise(charge, card);
+  }
+
+  /** The account that decides which methods the owner can enable; null if there are only cards. */
+  default @Nullable MerchantAccount merchantAccount() {
+    return null;
   }
 
   /** Whether the provider's form can offer a method. */

@@ -44,6 +44,7 @@ public final class FakeStripeServer implements AutoCloseable {
   private volatile boolean searches = true;
   private final HttpServer server;
   private final FakeStripeAccount account;
+  private final FakeStripeDashboard dashboard = new FakeStripeDashboard();
   private volatile boolean restricted;
   private volatile String secretKey;
   private final Map<String, StoredResponse> storedResponses = new HashMap<>();
@@ -105,6 +106,10 @@ public final class FakeStripeServer implements AutoCloseable {
 
   public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  public FakeStripeDashboard dashboard() {
+    return dashboard;
   }
 
   /** Returns the token that a browser would get for a card. */
@@ -293,6 +298,14 @@ public final class FakeStripeServer implements AutoCloseable {
       send(exchange, FakeStripeResponse.error(403, "invalid_request_error", "", null), false);
       return;
     }
+    Map<String, String> form =
+        parseForm(method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body);
+    // A node's background checks must not use up the failures that a test has queued for payments.
+    FakeStripeResponse intercepted = dashboard.intercept(method, path, form);
+    if (intercepted != null) {
+      send(exchange, intercepted, false);
+      return;
+    }
     FailureMode mood = method.equals("POST") ? nextFailure() : null;
     if (mood == FailureMode.TOO_BUSY || !limit.permits(method + callKind(path))) {
       refusals.incrementAndGet();
@@ -326,11 +339,10 @@ public final class FakeStripeServer implements AutoCloseable {
       } else if (mood == FailureMode.NO_CAPTURE && path.endsWith("/capture")) {
         answer = account.declineCapture(path.split("/", -1)[3]);
       } else {
-        String form = method.equals("GET") ? exchange.getRequestURI().getRawQuery() : body;
         answer =
             mood == FailureMode.FAULTY
                 ? FakeStripeResponse.error(500, "api_error", "broken", null)
-                : route(method, path, parseForm(form));
+                : route(method, path, form);
         if (mood == FailureMode.BROKEN) {
           answer = FakeStripeResponse.error(500, "api_error", "broken", null);
         }

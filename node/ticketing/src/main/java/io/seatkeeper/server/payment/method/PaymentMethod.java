@@ -3,6 +3,8 @@ package io.seatkeeper.server.payment.method;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The online payment methods that can be offered beside cards, with Stripe's limits. */
@@ -17,6 +19,8 @@ public enum PaymentMethod {
   TWINT("TWINT", Capture.IMMEDIATE, 180, "CHF");
 
   private static final long TWINT_MAX_AMOUNT = 500_000;
+  private static final Map<String, String> KLARNA_DOMESTIC =
+      Map.of("AU", "AUD", "CA", "CAD", "NZ", "NZD", "US", "USD");
 
   private final String displayName;
   private final Capture capture;
@@ -60,6 +64,25 @@ public enum PaymentMethod {
     return currencies.isEmpty() ? List.of() : List.of(currencies.split(" "));
   }
 
+  /**
+   * The same for an account in a country; null or empty if that is not known. Klarna crosses
+   * borders only within Europe.
+   */
+  public List<String> currenciesIn(@Nullable String country) {
+    if (this != KLARNA || country == null || country.isEmpty()) {
+      return currencies();
+    }
+    String domestic = KLARNA_DOMESTIC.get(country);
+    return domestic != null
+        ? List.of(domestic)
+        : currencies().stream().filter(each -> !KLARNA_DOMESTIC.containsValue(each)).toList();
+  }
+
+  /** Whether an account in a country can take a currency with it. */
+  public boolean acceptsIn(@Nullable String country, String currency) {
+    return currencies.isEmpty() || currenciesIn(country).contains(currency);
+  }
+
   /** The highest payment, in minor units; null if only the limit for cards applies. */
   public @Nullable Long maxAmount() {
     return this == TWINT ? TWINT_MAX_AMOUNT : null;
@@ -79,5 +102,10 @@ public enum PaymentMethod {
       }
     }
     return null;
+  }
+
+  /** All API names, for messages. */
+  public static String apiNames() {
+    return String.join(", ", Stream.of(values()).map(PaymentMethod::apiName).toList());
   }
 }

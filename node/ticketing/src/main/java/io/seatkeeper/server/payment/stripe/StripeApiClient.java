@@ -109,7 +109,7 @@ final class StripeApiClient {
   private static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   @FunctionalInterface
-  private interface Call<T> {
+  interface Call<T> {
     T execute() throws StripeException;
   }
 
@@ -122,20 +122,24 @@ final class StripeApiClient {
     this.clock = clock;
     this.counter = counter;
     this.keys = new IdempotencyKeySequence(clock);
-    StripeClient client =
-        StripeClient.builder()
-            .setApiKey(keys.secret())
-            .setApiBase(address)
-            .setConnectTimeout((int) CONNECT.toMillis())
-            .setReadTimeout((int) READ.toMillis())
-            .setMaxNetworkRetries(0)
-            .build();
+    StripeClient client = connect(keys, address, READ);
     this.intents = client.v1().paymentIntents();
     this.refunds = client.v1().refunds();
     this.events = client.v1().events();
     for (Kind kind : Kind.values()) {
       limiters.put(kind, new StripeRateLimiter(callsPerSecond, clock));
     }
+  }
+
+  /** The library does not retry, because its pauses ignore interrupts. */
+  static StripeClient connect(StripeKeys keys, String address, Duration readTimeout) {
+    return StripeClient.builder()
+        .setApiKey(keys.secret())
+        .setApiBase(address)
+        .setConnectTimeout((int) CONNECT.toMillis())
+        .setReadTimeout((int) readTimeout.toMillis())
+        .setMaxNetworkRetries(0)
+        .build();
   }
 
   /** Makes a rate-limited call, and retries if Stripe was busy: such a call had no effect. */

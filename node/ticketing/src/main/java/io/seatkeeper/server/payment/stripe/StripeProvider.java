@@ -25,6 +25,7 @@ import io.seatkeeper.server.payment.Standing;
 import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.UnansweredException;
+import io.seatkeeper.server.payment.method.MerchantAccount;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.time.Duration;
@@ -54,6 +55,7 @@ public final class StripeProvider implements PaymentProvider {
 
   private final Mode mode;
   private final CardForm cardForm;
+  private final MerchantAccount account;
   private final TimeSource time;
   private final AccountErrorCounter counter;
   private final StripeApiClient client;
@@ -75,6 +77,7 @@ public final class StripeProvider implements PaymentProvider {
     this.counter = new AccountErrorCounter(time);
     this.mode = settings.keys().mode();
     this.cardForm = settings.cardForm();
+    this.account = new StripeAccount(settings);
     this.client =
         new StripeApiClient(
             settings.keys(), settings.api(), settings.callsPerSecond(), clock, counter);
@@ -172,6 +175,11 @@ public final class StripeProvider implements PaymentProvider {
   @Override
   public long refused() {
     return counter.count();
+  }
+
+  @Override
+  public MerchantAccount merchantAccount() {
+    return account;
   }
 
   @Override

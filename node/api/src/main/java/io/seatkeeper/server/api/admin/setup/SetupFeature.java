@@ -3,9 +3,11 @@ package io.seatkeeper.server.api.admin.setup;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.admin.events.EventCopier;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
@@ -86,6 +88,15 @@ public final class SetupFeature extends ApiFeature {
                 endpoint)
             .routes());
     addRoutes(new MailAndStripeProbe(context.payments(), context.mail(), texts, profiles).routes());
+    DocumentStore<EnabledMethods> methods = context.stores().of(EnabledMethods.KIND);
+    MerchantAccountMonitor monitor =
+        new MerchantAccountMonitor(
+            store,
+            methods,
+            context.payments().providers(),
+            context.mail()::pagesUrl,
+            context.time());
+    addRoutes(new EnabledMethodEndpoints(context.catalogue(), methods, monitor).routes());
     addRoutes(endpoint.route());
     store.refresh();
     schedule(
@@ -93,6 +104,9 @@ public final class SetupFeature extends ApiFeature {
     schedule(
         scheduler ->
             PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));
+    schedule(
+        scheduler ->
+            PeriodicTask.every(scheduler, EVERY_MILLIS, "merchant-account", monitor::checkIfDue));
   }
 
   public CertificateRenewer certificates() {

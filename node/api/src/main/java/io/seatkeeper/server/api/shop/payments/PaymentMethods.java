@@ -129,9 +129,9 @@ public final class PaymentMethods {
 
   /** The methods that the provider's form offers beside cards, in the event's currency. */
   List<PaymentMethod> onlineMethods(EventMetadata event) {
-    List<String> names = enabled.get(event.workspace(), EnabledMethods.NAME).record().methods();
+    EnabledMethods chosen = enabled.get(event.workspace(), EnabledMethods.NAME).record();
     PaymentProvider provider = policy.providers().of(event.mode());
-    if (names.isEmpty()
+    if (chosen.methods().isEmpty()
         || provider == null
         || !VersionedFeature.PAYMENT_ATTEMPTS.isEnabledAt(
             event.shard().read(ShardView::behaviourVersion))) {
@@ -141,9 +141,9 @@ public final class PaymentMethods {
     return Stream.of(PaymentMethod.values())
         .filter(
             method ->
-                names.contains(method.apiName())
+                chosen.offers(method, provider.merchantAccount())
                     && provider.supports(method)
-                    && method.accepts(currency, 0))
+                    && method.acceptsIn(chosen.country(), currency))
         .toList();
   }
 
