@@ -33,7 +33,7 @@ export class Refusal extends Error {
     this.unknown = status === 0 || status === 502 || status === 504;
     /** Whether too many wrong codes came from here: asking again at once would be answered in the same way. */
     this.ofCodes = status === 429 && ['code', 'presaleCode'].includes(problem?.field ?? '');
-    this.ofPaymentMethod = this.code === 'VALUE_INVALID' && ['/way', '/card'].includes(this.pointer);
+    this.ofPaymentMethod = this.code === 'VALUE_INVALID' && ['/way', '/card', '/card/methods'].includes(this.pointer);
   }
 
   /** Whether the same question may be answered otherwise in a moment. A pause is an answer. */

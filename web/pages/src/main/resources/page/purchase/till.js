@@ -195,10 +195,6 @@ export class Till {
     try {
       await this.take(await payUntilAnswered(this.desk, order, means, this));
     } catch (error) {
-      if (this.methods) {
-        // The organiser may have disabled one.
-        await this.ways.learn(this.desk);
-      }
       this.asked = asked || (error instanceof Refusal && error.unknown);
       this.listener.changed();
       this.follow();

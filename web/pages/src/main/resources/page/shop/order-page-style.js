@@ -36,6 +36,7 @@ export const style = [placesStyle, venueStyle, css`
   .sum b { color: var(--text); }
   a { color: var(--text); }
   a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
+  #back-to-checkout { display: block; margin-bottom: 20px; padding: 12px; border-radius: 12px; background: var(--accent); color: var(--accent-text); font-weight: 650; text-align: center; text-decoration: none; }
   .link a { display: inline-block; padding: 6px 0; }
   .when { margin-bottom: 12px; }
   .find { margin: 12px 0; }

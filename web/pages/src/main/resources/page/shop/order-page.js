@@ -55,6 +55,7 @@ export class OrderPage extends LitElement {
     tickets: { state: true },
     failure: { state: true },
     about: { state: true },
+    address: { state: true },
   };
 
   static styles = style;
@@ -85,6 +86,9 @@ export class OrderPage extends LitElement {
     this.look();
     this.learnTimeZone();
     this.learnAbout();
+    if (this.returned && this.mails) {
+      this.learnAddress();
+    }
     this.clock = setInterval(() => this.requestUpdate(), 1000);
   }
 
@@ -94,10 +98,13 @@ export class OrderPage extends LitElement {
     clearInterval(this.clock);
   }
 
+  get path() {
+    return `/v1/events/${encodeURIComponent(this.event)}/orders/${encodeURIComponent(this.order)}`;
+  }
+
   /** Asks how the order stands; again as long as it may change, or there was no answer. */
   async look() {
-    const path = `/v1/events/${encodeURIComponent(this.event)}/orders/${encodeURIComponent(this.order)}`;
-    const response = await fetchForOffline(path + location.search).catch(() => null);
+    const response = await fetchForOffline(this.path + location.search).catch(() => null);
     const document = await response?.json().catch(() => null);
     let again = 0;
     if (response?.ok && document) {
@@ -124,6 +131,11 @@ export class OrderPage extends LitElement {
     if (again > 0 && this.isConnected) {
       this.next = setTimeout(() => this.look(), again);
     }
+  }
+
+  async learnAddress() {
+    const response = await fetch(`${this.path}/buyer${location.search}`).catch(() => null);
+    this.address = (await response?.json().catch(() => null))?.mail;
   }
 
   async learnAbout() {
@@ -181,9 +193,10 @@ export class OrderPage extends LitElement {
       <p class="event">${text('orderNumber')} <span id="order">${known.order}</span></p>
       <h1>${known.eventName}</h1>
       ${this.about && !this.tickets?.tickets.length && known.lines.every(({ event }) => event === this.event) ? html`<p class="event" id="when">${summaryOf(this.about.show)}</p>` : nothing}
-      <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${title}</b>
+      <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${booked && this.returned ? text('going') : title}</b>
         ${passedOn ? nothing : html`<p>${means}</p>`}${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
-      ${known.paymentMethod && ['open', 'failed'].includes(known.state) ? html`<p class="link"><a id="back-to-checkout" href="/e/${encodeURIComponent(known.event)}">${text('backToCheckout')}</a></p>` : nothing}
+      ${booked && this.address ? html`<p class="event" id="mailed">${text('mailedTickets', { address: this.address })}</p>` : nothing}
+      ${known.paymentMethod && ['open', 'failed'].includes(known.state) ? html`<a id="back-to-checkout" href="/e/${encodeURIComponent(known.event)}">${text('backToCheckout')}</a>` : nothing}
       ${this.calledOff.render()} ${this.renderResold(known)}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
       ${GOOD.has(known.state) && !coming && !passedOn && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}

@@ -26,6 +26,7 @@ export const restStyle = css`
   .pay ul { margin: 8px 0 0; padding: 0; list-style: none; display: grid; gap: 3px; }
   .pay code { font: 12px ui-monospace, monospace; color: var(--text); }
   .ended { padding: 14px 18px; border-radius: 14px; background: var(--raised); box-shadow: inset 3px 0 0 var(--warn); }
+  .ended + .lines { margin-top: 14px; }
   .ended b { color: var(--warn); font-weight: 640; }
   .ended p { margin: 5px 0 0; font-size: 14px; }
   :is(.ended, .bought) a { color: var(--text); }

@@ -37,6 +37,9 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   private static final long LOOKBACK_MILLIS = Duration.ofDays(1).toMillis();
 
+  /** Unlike an authorisation, an immediate payment does not lapse while the cluster is stopped. */
+  private static final long ATTEMPT_LOOKBACK_MILLIS = Duration.ofDays(30).toMillis();
+
   private final TimeSource time;
   private final long waitNanos;
   private final Map<Ref, DueCheck> current = new ConcurrentHashMap<>();
@@ -210,11 +213,18 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   private static List<OrderView> unsettledOrders(ShardView view, int event) {
-    long since = view.wallMillis() - LOOKBACK_MILLIS;
+
     return view.orders(event).stream()
         .filter(order -> !order.isFree() && event == eventOf(view, order))
-        .filter(order -> order.isUnsettled() || order.changedWallMillis() > since)
+        .filter(
+            order ->
+                order.isUnsettled()
+                    || view.wallMillis() - order.changedWallMillis() < lookbackMillis(order))
         .toList();
+  }
+
+  private static long lookbackMillis(OrderView order) {
+    return order.annotations().attempt().isNone() ? LOOKBACK_MILLIS : ATTEMPT_LOOKBACK_MILLIS;
   }
 
   /** The first of an order's events that still exists; its changes are reported under that one. */
