@@ -36,7 +36,8 @@ public final class Golden {
           ", action=NONE",
           ", over=false",
           ", withoutFees=false",
-          ", note=ShopNote[reference=, metadata=, basket=]",
+          ", note=ShopNote[reference=, metadata=, basket=, source=]",
+          ", attempt=PaymentAttempt[payment=, method=]",
           ", evenSecond=false",
           ", taken=0",
           ", role=OWNER",
@@ -106,7 +107,7 @@ public final class Golden {
       all = all.replace(unset, "");
     }
     all = all.replace(", tier=" + Prices.Tier.NONE, "").replace(", typeName=]", "]");
-    all = all.replaceAll(", (by|beacon|beaconValue)=]", "]");
+    all = all.replaceAll(", (by|beacon|beaconValue|source)=]", "]");
     StringBuilder text = new StringBuilder();
     for (int at = 0; at < all.length(); at++) {
       char character = all.charAt(at);

@@ -3,6 +3,7 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
+import io.seatkeeper.core.codec.wire.ConfirmExpiredOrderMessage;
 import io.seatkeeper.core.codec.wire.ExtendReservationMessage;
 import io.seatkeeper.core.codec.wire.OrderCodeMessage;
 import io.seatkeeper.core.codec.wire.OrderMarksMessage;
@@ -10,6 +11,7 @@ import io.seatkeeper.core.codec.wire.ProlongOrderMessage;
 import io.seatkeeper.core.codec.wire.RecordPaymentAttemptMessage;
 import io.seatkeeper.core.codec.wire.ShopNoteMessage;
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
@@ -89,6 +91,19 @@ final class OrderMetadataWire {
     requireKnown(message);
     return new RecordPaymentAttempt(
         message.getEvent(), message.getOrder(), message.getPayment(), message.getMethod());
+  }
+
+  static ConfirmExpiredOrderMessage write(ConfirmExpiredOrder late) {
+    return ConfirmExpiredOrderMessage.newBuilder()
+        .setEvent(late.event())
+        .setOrder(validText(late.order()))
+        .setCodeLimit(late.codeLimit())
+        .build();
+  }
+
+  static ConfirmExpiredOrder read(ConfirmExpiredOrderMessage message) {
+    requireKnown(message);
+    return new ConfirmExpiredOrder(message.getEvent(), message.getOrder(), message.getCodeLimit());
   }
 
   static OrderMarksMessage write(OrderAnnotations marks) {

@@ -41,7 +41,7 @@ final class OrderWire {
       case OrderCommand.RecordPaymentAttempt attempt ->
           request.setRecordPaymentAttempt(OrderMetadataWire.write(attempt));
       case OrderCommand.ConfirmExpiredOrder late ->
-          request.setConfirmExpiredOrder(convertStep(late, ""));
+          request.setConfirmExpiredOrder(OrderMetadataWire.write(late));
       case OrderCommand.FailOrder fail -> request.setFailOrder(convertStep(fail, ""));
       case OrderCommand.CancelOrder cancel -> request.setCancelOrder(convertStep(cancel, ""));
       case OrderCommand.VoidOrder voiding -> request.setVoidOrder(convertStep(voiding, ""));
@@ -125,8 +125,7 @@ final class OrderWire {
       case RECORD_PAYMENT -> readPayment(requireKnown(request.getRecordPayment()));
       case RECORD_REFUND -> readRefund(requireKnown(request.getRecordRefund()));
       case RECORD_PAYMENT_ATTEMPT -> OrderMetadataWire.read(request.getRecordPaymentAttempt());
-      case CONFIRM_EXPIRED_ORDER ->
-          convertStep(request.getConfirmExpiredOrder(), OrderCommand.ConfirmExpiredOrder::new);
+      case CONFIRM_EXPIRED_ORDER -> OrderMetadataWire.read(request.getConfirmExpiredOrder());
       case FAIL_ORDER -> convertStep(request.getFailOrder(), OrderCommand.FailOrder::new);
       case CANCEL_ORDER -> convertStep(request.getCancelOrder(), OrderCommand.CancelOrder::new);
       case CORRECT_ORDER -> CorrectionWire.read(requireKnown(request.getCorrectOrder()));

@@ -127,9 +127,16 @@ public sealed interface OrderCommand extends Command {
       implements OrderCommand {}
 
   /**
-   * Confirms an expired order whose payment attempt has succeeded, if its places are still free.
+   * Confirms an expired order whose payment attempt has succeeded, at its old prices, if its places
+   * could still be sold to its buyer.
+   *
+   * @param codeLimit how many orders may use the order's promo code; 0 for any number
    */
-  record ConfirmExpiredOrder(int event, String order) implements OrderCommand {}
+  record ConfirmExpiredOrder(int event, String order, int codeLimit) implements OrderCommand {
+    public ConfirmExpiredOrder(int event, String order) {
+      this(event, order, 0);
+    }
+  }
 
   /** Ends an open order whose payment was declined; its places stay with the token. */
   record FailOrder(int event, String order) implements OrderCommand {}

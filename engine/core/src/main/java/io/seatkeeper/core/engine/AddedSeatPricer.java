@@ -222,18 +222,13 @@ final class AddedSeatPricer {
    * offer's ticket.
    */
   @Nullable Refused checkTiers() {
-    for (OrderLine line : isComplimentary() ? List.<OrderLine>of() : lines) {
-      TicketType type =
-          selectionCheck.checkedEvent(line.event()).prices().ticketType(line.ticketType());
-      if (type != null
-          && added.count(line.event(), type.key())
-              > TierStatus.remaining(type.tier(), ticketsOrdered(line.event(), type.key()))) {
-        return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
-      }
+    if (isComplimentary()) {
+      return null;
     }
-    return keepsTerms && !isComplimentary()
+    Refused refused = selectionCheck.checkTierQuantities(lines, added);
+    return refused == null && keepsTerms
         ? TierBudget.checkOffers(state.view(), 0, lines, added)
-        : null;
+        : refused;
   }
 
   /** An unpaid order has a seller's room in a tier only together with that seller's place. */

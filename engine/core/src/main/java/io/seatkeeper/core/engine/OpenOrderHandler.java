@@ -321,10 +321,7 @@ final class OpenOrderHandler implements Handler<OpenOrder> {
 
   private @Nullable Refused checkPromoCode(OpenOrder command) {
     OrderCode code = command.code();
-    boolean usedUp =
-        code.mostOrders() > 0
-            && state.orders().codeUses(command.event(), code.code()) >= code.mostOrders();
-    return usedUp ? new Refused(Rejection.CODE_USED_UP, code.code()) : null;
+    return selectionCheck.checkCodeLimit(command.event(), code.code(), code.mostOrders());
   }
 
   /** Prices the order, and checks its deadline, its reference and the shard's capacity. */

@@ -60,13 +60,14 @@ final class OrderHandler implements Handler<OrderCommand> {
       SelectionCheck selectionCheck,
       CorrectionHandler corrections,
       TicketHandler tickets,
+      PaymentAttemptHandler attempts,
       OrderTransitions transitions) {
     this.tickets = tickets;
     this.state = state;
     this.selectionCheck = selectionCheck;
     this.corrections = corrections;
     this.transitions = transitions;
-    this.attempts = new PaymentAttemptHandler(selectionCheck, transitions);
+    this.attempts = attempts;
     this.prolonging = new ProlongOrderHandler(state, selectionCheck, transitions);
   }
 
@@ -97,7 +98,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ChangeTicket ticket -> tickets.check(ticket, order);
       case ProlongOrder prolong -> prolonging.check(prolong, order);
       case RecordPaymentAttempt attempt -> attempts.check(attempt, order);
-      case ConfirmExpiredOrder _ -> attempts.checkLate(order);
+      case ConfirmExpiredOrder late -> attempts.checkLate(late, order);
       case ExtendReservation extend -> prolonging.check(extend, order);
       case RecordRefundFailure failure -> checkRefundFailure(failure, order);
       case OpenOrder _, StartPurchase _ ->
@@ -265,7 +266,8 @@ final class OrderHandler implements Handler<OrderCommand> {
         Refused refused = checkReference(attempt.payment(), false, "payment");
         yield refused == null ? checkReference(attempt.method(), false, "method") : refused;
       }
-      case ConfirmExpiredOrder _ -> null;
+      case ConfirmExpiredOrder late ->
+          late.codeLimit() < 0 ? new Refused(Rejection.MALFORMED_COMMAND, "codeLimit") : null;
       case FailOrder fail -> null;
       case CancelOrder cancel -> null;
       case VoidOrder voiding -> null;

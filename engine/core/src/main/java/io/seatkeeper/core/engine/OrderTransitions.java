@@ -11,6 +11,7 @@ import io.seatkeeper.core.state.TokenTable;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
 /** Transfers an order's objects and determines its resulting state. Callers must validate first. */
 final class OrderTransitions {
@@ -49,11 +50,16 @@ final class OrderTransitions {
   }
 
   /** Books the places of an expired order, which must be free, under its payment attempt. */
-  void bookExpired(OrderView order, PurchaseScope scope) {
+  void bookExpired(OrderView order, Function<EventState, PurchaseScope> scope) {
     for (OrderLine line : order.lines()) {
       EventState event = Objects.requireNonNull(state.event(line.event()));
       transfers.bookFree(
-          event, line.object(), line.quantity(), scope, order.reference(), order.buyer());
+          event,
+          line.object(),
+          line.quantity(),
+          scope.apply(event),
+          order.reference(),
+          order.buyer());
     }
     setState(order, OrderState.CONFIRMED, order.annotations().attempt().payment(), "");
   }

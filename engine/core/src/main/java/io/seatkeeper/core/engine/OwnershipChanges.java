@@ -147,6 +147,19 @@ final class OwnershipChanges {
     return freed;
   }
 
+  /**
+   * Releases holds that returned to ended tokens, from a frozen group or with a group from another
+   * shard. All tokens must be registered.
+   */
+  void releaseEnded(long[] cameBack) {
+    for (long token : cameBack) {
+      int slot = tokens.slotOf(token);
+      if (tokens.isEnded(slot) && tokens.holdingCount(slot) > 0) {
+        releaseAll(slot, Reason.RELEASED);
+      }
+    }
+  }
+
   private void freeHeld(EventState event, int object, int quantity, int slot, Reason reason) {
     long token = tokens.token(slot);
     if (event.objects().isArea(object)) {

@@ -1,24 +1,42 @@
 package io.seatkeeper.core.engine;
 
-import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
+import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.PaymentAttempt;
+import io.seatkeeper.core.order.TicketCounts;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.OrderConfirmed;
 import io.seatkeeper.core.outcome.Outcome.PaymentRecorded;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.pricing.TierBudget;
+import io.seatkeeper.core.state.EventState;
+import io.seatkeeper.core.state.OrderTable;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardState;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Records payment attempts, and confirms the orders whose attempt succeeds after their expiry. */
 final class PaymentAttemptHandler {
+  private final ShardState state;
   private final SelectionCheck selectionCheck;
+  private final LeaseCheck leaseCheck;
+  private final SaleGate saleGate;
   private final OrderTransitions transitions;
 
-  PaymentAttemptHandler(SelectionCheck selectionCheck, OrderTransitions transitions) {
+  PaymentAttemptHandler(
+      ShardState state,
+      SelectionCheck selectionCheck,
+      LeaseCheck leaseCheck,
+      SaleGate saleGate,
+      OrderTransitions transitions) {
+    this.state = state;
+    this.leaseCheck = leaseCheck;
+    this.saleGate = saleGate;
     this.selectionCheck = selectionCheck;
     this.transitions = transitions;
   }
@@ -47,7 +65,11 @@ final class PaymentAttemptHandler {
     return new PaymentAttempt(command.payment(), command.method());
   }
 
-  @Nullable Outcome checkLate(OrderView order) {
+  /**
+   * Checks all that the order gave up at its expiry. The waiting room, the dates of tiers and the
+   * rule against single seats were settled when it was opened.
+   */
+  @Nullable Outcome checkLate(ConfirmExpiredOrder command, OrderView order) {
     PaymentAttempt attempt = order.annotations().attempt();
     if (attempt.isNone()) {
       return new Refused(Rejection.PAYMENT_NEEDED, order.reference());
@@ -58,25 +80,68 @@ final class PaymentAttemptHandler {
     if (order.state() != OrderState.EXPIRED) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
-    for (OrderLine line : order.lines()) {
-      Refused refused = selectionCheck.checkEvent(line.event(), null);
-      if (refused == null) {
-        refused =
-            selectionCheck.checkBookable(
-                selectionCheck.checkedEvent(line.event()),
-                line.object(),
-                order.quantityOf(line.event(), line.object()),
-                PurchaseScope.of(ChannelAccess.GENERAL));
-      }
-      if (refused != null) {
-        return refused;
-      }
+    Refused refused = null;
+    for (int event : order.events()) {
+      refused = refused == null ? checkEvent(event, order) : refused;
     }
-    return null;
+    for (OrderLine line : order.lines()) {
+      refused = refused == null ? checkPlace(line, order) : refused;
+    }
+    for (int event : order.events()) {
+      refused = refused == null ? checkPurchaseLimit(event, order) : refused;
+    }
+    if (refused == null) {
+      refused =
+          selectionCheck.checkCodeLimit(
+              order.annotations().codeEvent(), order.code(), command.codeLimit());
+    }
+    return refused == null ? checkTiers(order) : refused;
+  }
+
+  private @Nullable Refused checkEvent(int number, OrderView order) {
+    Refused refused = selectionCheck.checkEvent(number, null);
+    if (refused != null) {
+      return refused;
+    }
+    EventState event = selectionCheck.checkedEvent(number);
+    return event.hasBookedUnder(order.reference())
+        ? new Refused(Rejection.ORDER_EXISTS, order.reference())
+        : saleGate.checkOnSaleLate(event);
+  }
+
+  private @Nullable Refused checkPlace(OrderLine line, OrderView order) {
+    EventState event = selectionCheck.checkedEvent(line.event());
+    int quantity = order.quantityOf(line.event(), line.object());
+    Refused refused = selectionCheck.checkObject(event, line.object(), quantity);
+    return refused == null
+        ? selectionCheck.checkBookable(event, line.object(), quantity, saleGate.lateScope(event))
+        : refused;
+  }
+
+  private @Nullable Refused checkPurchaseLimit(int number, OrderView order) {
+    EventState event = selectionCheck.checkedEvent(number);
+    List<Selection> places =
+        order.lines().stream()
+            .map(
+                line ->
+                    Selection.withQuantities(
+                        line.event(), new int[] {line.object()}, new int[] {line.quantity()}))
+            .toList();
+    return leaseCheck.checkPurchaseLimit(
+        event, order.buyer(), selectionCheck.quantityIn(places, event));
+  }
+
+  private @Nullable Refused checkTiers(OrderView order) {
+    List<OrderLine> lines =
+        OrderTable.tieredLines(order.withState(OrderState.CONFIRMED, state.wallMillis()));
+    TicketCounts added = new TicketCounts();
+    added.add(lines);
+    Refused refused = selectionCheck.checkTierQuantities(lines, added);
+    return refused == null ? TierBudget.checkOffers(state.view(), 0, lines, added) : refused;
   }
 
   Outcome confirmLate(OrderView order) {
-    transitions.bookExpired(order, PurchaseScope.of(ChannelAccess.GENERAL));
+    transitions.bookExpired(order, saleGate::lateScope);
     return new OrderConfirmed(order.reference(), order.lines().size());
   }
 }

@@ -35,16 +35,15 @@ final class PlacementGroupActivationHandler {
   private final PlacementGroupMoveTable groups;
   private final GroupUploads uploads;
   private final ChangeLog changes;
-  private final EndedTokenCleanup endedTokens;
+  private final OwnershipChanges transfers;
   private @Nullable PlacementGroupContent content;
 
-  PlacementGroupActivationHandler(
-      ShardState state, ChangeLog changes, EndedTokenCleanup endedTokens) {
+  PlacementGroupActivationHandler(ShardState state, ChangeLog changes, OwnershipChanges transfers) {
     this.state = state;
     this.groups = state.groups();
     this.uploads = new GroupUploads(state);
     this.changes = changes;
-    this.endedTokens = endedTokens;
+    this.transfers = transfers;
   }
 
   @Nullable Outcome check(ActivateGroupChunk command, PlacementGroupMoveRecord group) {
@@ -91,7 +90,7 @@ final class PlacementGroupActivationHandler {
     for (EventState event : state.moves().events(command.group())) {
       changes.addEventChange(event, EventFact.MOVED_HERE, event.key());
     }
-    endedTokens.release(tokens);
+    transfers.releaseEnded(tokens);
     return new GroupActivated(command.group(), command.epoch());
   }
 

@@ -32,18 +32,18 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
   private final PlacementGroupStateTransfer moves;
   private final ChangeLog changes;
   private final PlacementGroupActivationHandler activation;
-  private final EndedTokenCleanup endedTokens;
+  private final OwnershipChanges transfers;
 
   PlacementGroupMoveHandler(
       ShardState state,
       ChangeLog changes,
       PlacementGroupActivationHandler activation,
-      EndedTokenCleanup endedTokens) {
+      OwnershipChanges transfers) {
     this.state = state;
     this.moves = state.moves();
     this.changes = changes;
     this.activation = activation;
-    this.endedTokens = endedTokens;
+    this.transfers = transfers;
   }
 
   @Override
@@ -76,7 +76,7 @@ final class PlacementGroupMoveHandler implements Handler<GroupCommand> {
       }
       case UnfreezeGroup unfreeze -> {
         if (state.groups().group(unfreeze.group()).state() == GroupState.FROZEN) {
-          endedTokens.release(moves.unfreeze(unfreeze.group(), unfreeze.epoch()));
+          transfers.releaseEnded(moves.unfreeze(unfreeze.group(), unfreeze.epoch()));
         } else {
           moves.rejectMovesUntil(unfreeze.group(), unfreeze.epoch());
         }

@@ -97,6 +97,31 @@ final class SaleGate {
     return new PurchaseScope(general, onSale && access.everyChannel(), channels);
   }
 
+  /**
+   * Checks the sale for a buyer who has ordered before. Orders do not keep their presale code, so
+   * any running presale will do.
+   */
+  @Nullable Refused checkOnSaleLate(EventState event) {
+    Refused refused = checkOnSale(event, new Caller.Buyer(""));
+    return refused != null && refused.rejection() == Rejection.PRESALE_CODE_NEEDED ? null : refused;
+  }
+
+  /**
+   * What such a buyer may take: the general places, or until they are on sale, those of the running
+   * presales.
+   */
+  PurchaseScope lateScope(EventState event) {
+    if (event.sale().state() == SaleState.ON_SALE) {
+      return PurchaseScope.of(ChannelAccess.GENERAL);
+    }
+    List<String> channels =
+        event.sale().schedule().presales().stream()
+            .filter(this::isWindowOpen)
+            .map(PresaleWindow::channel)
+            .toList();
+    return new PurchaseScope(channels.contains(""), false, channels);
+  }
+
   private @Nullable Rejection checkPresale(EventState event, Caller.Buyer buyer) {
     boolean running = false;
     for (PresaleWindow window : event.sale().schedule().presales()) {

@@ -130,9 +130,8 @@ public final class SeatEngine {
     LeaseCheck leaseCheck = new LeaseCheck(state);
     EventCreationHandler events = new EventCreationHandler(state, changes, selectionCheck);
     ChartHandler charts = new ChartHandler(state);
-    EndedTokenCleanup endedTokens = new EndedTokenCleanup(state.tokens(), transfers);
     PlacementGroupActivationHandler activation =
-        new PlacementGroupActivationHandler(state, changes, endedTokens);
+        new PlacementGroupActivationHandler(state, changes, transfers);
     OrderTransitions orderTransfers = new OrderTransitions(state, transfers, changes, fence);
     SaleGate saleGate = new SaleGate(state);
     expiry = new DeadlineExpiry(state, transfers, orderTransfers);
@@ -174,6 +173,7 @@ public final class SeatEngine {
             selectionCheck,
             corrections,
             new TicketHandler(state, selectionCheck, transfers, orderTransfers, allocator),
+            new PaymentAttemptHandler(state, selectionCheck, leaseCheck, saleGate, orderTransfers),
             orderTransfers);
     WaitingRoomAdmissionHandler admissions =
         new WaitingRoomAdmissionHandler(state, leaseCheck, saleGate);
@@ -187,7 +187,7 @@ public final class SeatEngine {
     removeChart = charts.new Remove();
     archives = new ArchiveHandler(state);
     placement = new ShardPlacementHandler(state.placements(), selectionCheck);
-    group = new PlacementGroupMoveHandler(state, changes, activation, endedTokens);
+    group = new PlacementGroupMoveHandler(state, changes, activation, transfers);
     requestGroups = new CommandPlacementGroupLookup(state);
     shard = new InternalCommandHandler(state, pastHashes);
   }

@@ -1,6 +1,10 @@
 package io.seatkeeper.core.engine;
 
+import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.TicketCounts;
+import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventState;
@@ -211,6 +215,27 @@ final class SelectionCheck {
             && taken > 0
             && WaitingListAllocator.freeQuantity(event, object) - taken < offered
         ? new Refused(Rejection.PLACE_OFFERED, label(event, object))
+        : null;
+  }
+
+  /** Checks that the tiers of some lines have room for the added tickets. */
+  @Nullable Refused checkTierQuantities(List<OrderLine> lines, TicketCounts added) {
+    for (OrderLine line : lines) {
+      TicketType type = checkedEvent(line.event()).prices().ticketType(line.ticketType());
+      int ordered =
+          state.orders().ticketsOrdered(line.event(), line.ticketType(), state.behaviourVersion());
+      if (type != null
+          && added.count(line.event(), type.key()) > TierStatus.remaining(type.tier(), ordered)) {
+        return new Refused(Rejection.TICKET_TYPE_SOLD_OUT, line.ticketType());
+      }
+    }
+    return null;
+  }
+
+  /** Checks that one more order may use a promo code; a limit of 0 is none. */
+  @Nullable Refused checkCodeLimit(int event, String code, int limit) {
+    return limit > 0 && state.orders().codeUses(event, code) >= limit
+        ? new Refused(Rejection.CODE_USED_UP, code)
         : null;
   }
 

@@ -14,7 +14,7 @@ public enum OrderState {
   /** Its payment was declined; its places stayed with the token. */
   FAILED,
 
-  /** It was not confirmed in time; its places became free. */
+  /** It was not confirmed in time; its places became free. A late payment may still confirm it. */
   EXPIRED,
 
   /** It was cancelled before any capture; its places were released. */

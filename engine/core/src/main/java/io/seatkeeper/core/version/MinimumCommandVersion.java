@@ -211,7 +211,7 @@ public final class MinimumCommandVersion {
       case RecordRefundFailure(_, _, _) -> TENTH;
       case ConfirmOrder(_, _, _) -> THIRD;
       case OrderCommand.RecordPaymentAttempt(_, _, _, _) -> TWENTY_NINTH;
-      case OrderCommand.ConfirmExpiredOrder(_, _) -> TWENTY_NINTH;
+      case OrderCommand.ConfirmExpiredOrder(_, _, _) -> TWENTY_NINTH;
       case FailOrder(_, _) -> THIRD;
       case CancelOrder(_, _) -> THIRD;
       case VoidOrder(_, _) -> THIRD;

@@ -56,7 +56,20 @@ final class OrderSamples {
                 random.nextBoolean(),
                 random.nextBoolean()
                     ? ShopNote.NONE
-                    : new ShopNote(text(random), text(random), text(random))));
+                    : new ShopNote(
+                        text(random),
+                        text(random),
+                        text(random),
+                        random.nextBoolean() ? "" : text(random))));
+    kinds.put(
+        OrderCommand.RecordPaymentAttempt.class,
+        random ->
+            new OrderCommand.RecordPaymentAttempt(
+                number(random), text(random), text(random), text(random)));
+    kinds.put(
+        OrderCommand.ConfirmExpiredOrder.class,
+        random ->
+            new OrderCommand.ConfirmExpiredOrder(number(random), text(random), number(random)));
     kinds.put(
         OrderCommand.ConfirmOrder.class,
         random -> new OrderCommand.ConfirmOrder(number(random), text(random), text(random)));

@@ -78,4 +78,9 @@ public interface PaymentOrderAccess {
   default boolean allowsLateBooking(OrderName name) {
     return true;
   }
+
+  /** How many orders may use an order's promo code; 0 for any number. */
+  default int promoCodeLimit(OrderName name) {
+    return 0;
+  }
 }

@@ -60,6 +60,11 @@ final class AcknowledgedBookings {
             recordOrder(confirm, 1, view);
           }
         }
+        case OrderCommand.ConfirmExpiredOrder late -> {
+          if (IdempotencyInvariant.orderChanged(applied)) {
+            recordOrder(late, 1, view);
+          }
+        }
         case OrderCommand.ChangeTicket ticket -> {
           if (applied.outcome() instanceof Outcome.OrderConfirmed done && done.objects() > 0) {
             add(

@@ -188,6 +188,9 @@ final class IdempotencyInvariant {
       case Outcome.EventUpdated done -> eventChanged(applied);
       case Outcome.EventDeleted done -> view.outcomeOf(key) != null;
       case Outcome.TokenEnded done -> done.objects() > 0 || view.outcomeOf(key) != null;
+      // The change for an expired order's payment attempt looks like an expiry.
+      case Outcome.PaymentRecorded done when done.state() == OrderState.EXPIRED ->
+          view.outcomeOf(key) != null;
       case Outcome.OrderDone done -> orderChanged(applied);
       case Outcome.Ticked done -> false;
       case Outcome.CheckpointPassed done -> false;

@@ -1,6 +1,7 @@
 package io.seatkeeper.simulation.check;
 
 import io.seatkeeper.core.command.Command.EndToken;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -67,7 +68,7 @@ public final class InvariantChecker {
     // First of all: an event that the request forgets is in a group until it is followed.
     String group = new CommandTargets(events).groupOf(request.command(), view);
     int own = AtomicityInvariant.firstOwnChangeIndex(all);
-    trackExpiries(all.changes().subList(0, own), view, areas, tokens);
+    trackExpiries(request, all.changes().subList(0, own), view, areas, tokens);
     int next = own;
     while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
       trackFollowUp(all.changes().get(next++), view, areas, tokens);
@@ -75,7 +76,7 @@ public final class InvariantChecker {
     if (!applied.repeated()) {
       frozenGroupTracker.resumeIfActivated(applied, view, faults);
     }
-    purchases.recordRequestBuyer(request, applied);
+    purchases.recordRequestBuyer(request, applied, view);
     for (Change change : all.changes().subList(next, all.changes().size())) {
       if (all.followUps().contains(change)) {
         trackFollowUp(change, view, areas, tokens);
@@ -248,10 +249,17 @@ public final class InvariantChecker {
   }
 
   private void trackExpiries(
-      List<Change> changes, ShardView view, Set<HeldObjectRef> areas, Set<Long> tokens) {
+      Request request,
+      List<Change> changes,
+      ShardView view,
+      Set<HeldObjectRef> areas,
+      Set<Long> tokens) {
     for (Change change : changes) {
       trackChange(change, view, areas, tokens);
-      if (change instanceof OrderChanged order) {
+      // A payment attempt republishes an order that may have expired long ago.
+      if (change instanceof OrderChanged order
+          && !(request.command() instanceof RecordPaymentAttempt attempt
+              && attempt.order().equals(order.order()))) {
         deadlineInvariant.checkExpiry(order, logMillis, faults);
       }
     }

@@ -10,6 +10,7 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -65,7 +67,7 @@ final class PurchaseLimitInvariant {
       Map<OrderKey, String> buyerOfOrder) {}
 
   /** Must be called before the request's changes are applied. */
-  void recordRequestBuyer(Request request, ApplyResult applied) {
+  void recordRequestBuyer(Request request, ApplyResult applied, ShardView view) {
     restoredBuyers.clear();
     if (request.command() instanceof RestoreBookings restore
         && applied.outcome() instanceof Outcome.Done) {
@@ -87,6 +89,7 @@ final class PurchaseLimitInvariant {
           case Command.HoldCommand hold -> hold.lease().buyer();
           case StartPurchase start -> start.hold().lease().buyer();
           case BookObjects book -> book.buyer();
+          case ConfirmExpiredOrder late when isBooking(applied) -> orderOf(late, view).buyer();
           case CorrectOrder correct ->
               buyerOfOrder.getOrDefault(new OrderKey(correct.event(), correct.order()), "");
           case OrderCommand.ChangeTicket ticket ->
@@ -171,6 +174,7 @@ final class PurchaseLimitInvariant {
     boolean took =
         applied.outcome() instanceof ObjectsHeld
             || DeadlineInvariant.hasOpenedOrder(applied)
+            || isBooking(applied)
             || (applied.outcome() instanceof ObjectsBooked booked && booked.objects() > 0);
     if (took && !applied.repeated()) {
       checkLimits(request.command(), view, faults);
@@ -232,6 +236,10 @@ final class PurchaseLimitInvariant {
         checkLimit(hold.event(), buyer, view, faults);
       }
       case StartPurchase start -> checkLimits(start.hold(), view, faults);
+      case ConfirmExpiredOrder late ->
+          orderOf(late, view)
+              .events()
+              .forEach(event -> checkLimit(event, buyerInRequest, view, faults));
       case BookObjects book when book.token() == 0 -> {
         for (Selection selection : book.selections()) {
           checkLimit(selection.event(), book.buyer(), view, faults);
@@ -254,5 +262,15 @@ final class PurchaseLimitInvariant {
           "I7: %s has %d places of event %d, the limit is %d"
               .formatted(buyer, event.quantityOf(buyer), number, limit));
     }
+  }
+
+  private static boolean isBooking(ApplyResult applied) {
+    return !applied.repeated()
+        && applied.outcome() instanceof Outcome.OrderConfirmed done
+        && done.objects() > 0;
+  }
+
+  private static OrderView orderOf(OrderCommand command, ShardView view) {
+    return Objects.requireNonNull(view.order(command.event(), command.order()));
   }
 }

@@ -1,6 +1,8 @@
 package io.seatkeeper.simulation.cluster;
 
 import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.order.OrderLine;
@@ -63,7 +65,8 @@ final class DurabilityCheck {
         }
       }
     } else if (received.result().outcome() instanceof OrderConfirmed
-        && received.request().command() instanceof ConfirmOrder confirm) {
+        && received.request().command() instanceof OrderCommand confirm
+        && (confirm instanceof ConfirmOrder || confirm instanceof ConfirmExpiredOrder)) {
       EventView event = findEvent(confirm.event());
       OrderView order =
           event == null

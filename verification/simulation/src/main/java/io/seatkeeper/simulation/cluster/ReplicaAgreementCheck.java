@@ -3,6 +3,8 @@ package io.seatkeeper.simulation.cluster;
 import static java.util.Objects.requireNonNull;
 
 import io.seatkeeper.core.command.Command.ActivateGroupChunk;
+import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.order.OrderLine;
@@ -161,7 +163,8 @@ final class ReplicaAgreementCheck {
     try {
       boolean everything = trace.fullChecks || position % FULL_CHECK_INTERVAL == 0;
       check(request, result, view, faults);
-      if (request.command() instanceof ConfirmOrder confirm
+      if (request.command() instanceof OrderCommand confirm
+          && (confirm instanceof ConfirmOrder || confirm instanceof ConfirmExpiredOrder)
           && result.outcome() instanceof OrderConfirmed
           && !result.repeated()) {
         OrderView order = requireNonNull(view.order(confirm.event(), confirm.order()));

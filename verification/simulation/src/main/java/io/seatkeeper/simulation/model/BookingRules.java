@@ -5,11 +5,17 @@ import static io.seatkeeper.simulation.model.NaiveObject.BOOKED;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BookObjects;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Change;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.model.SelectionRules.Pick;
 import io.seatkeeper.simulation.rule.ModelRejection;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +64,58 @@ final class BookingRules {
       applyBooking(command, token, pick);
     }
     return new Outcome.ObjectsBooked(order, picks.size());
+  }
+
+  Outcome confirmExpired(ConfirmExpiredOrder command) {
+    ModelRejection.throwIf(command.codeLimit() < 0, Rejection.MALFORMED_COMMAND, "codeLimit");
+    OrderView order = shard.requireOrder(command);
+    String payment = order.annotations().attempt().payment();
+    ModelRejection.throwIf(payment.isEmpty(), Rejection.PAYMENT_NEEDED, order.reference());
+    if (order.state().isBooked() && order.payment().equals(payment)) {
+      return new Outcome.OrderConfirmed(order.reference(), 0);
+    }
+    ModelRejection.throwIf(
+        order.state() != OrderState.EXPIRED, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
+    List<Pick> picks = requireLatePlaces(order);
+    new OrderAnnotationRules(shard)
+        .checkPromoCodeLimit(order.annotations().codeEvent(), order.code(), command.codeLimit());
+    new TierRules(shard).checkCorrection(order, List.of(), order.lines());
+
+    shard.beginChange();
+    picks.forEach(pick -> applyBooking(lateBooking(order, pick.event()), null, pick));
+    shard.replaceOrder(
+        order,
+        order.withPayment(OrderState.CONFIRMED, shard.wallMillis, payment, ""),
+        TicketAction.NONE);
+    return new Outcome.OrderConfirmed(order.reference(), picks.size());
+  }
+
+  private List<Pick> requireLatePlaces(OrderView order) {
+    List<NaiveEvent> events = new ArrayList<>();
+    for (int number : order.events()) {
+      NaiveEvent event = selectionRules.event(number);
+      ModelRejection.throwIf(
+          event.objects.stream().anyMatch(object -> object.bookedBy(order.reference()) > 0),
+          Rejection.ORDER_EXISTS,
+          order.reference());
+      saleRules.requireLateAccess(event);
+      events.add(event);
+    }
+    List<Pick> picks = new ArrayList<>();
+    for (OrderLine line : order.lines()) {
+      NaiveEvent event = selectionRules.event(line.event());
+      checkBookable(
+          lateBooking(order, event),
+          new Pick(event, line.object(), order.quantityOf(line.event(), line.object())));
+      picks.add(new Pick(event, line.object(), line.quantity()));
+    }
+    SelectionRules.checkPurchaseLimit(order.buyer(), events, picks);
+    return picks;
+  }
+
+  private BookObjects lateBooking(OrderView order, NaiveEvent event) {
+    return new BookObjects(
+        0, order.reference(), order.buyer(), List.of(), saleRules.requireLateAccess(event));
   }
 
   private static boolean hasBooked(String order, Pick pick) {

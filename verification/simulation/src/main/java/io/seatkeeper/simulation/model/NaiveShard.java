@@ -69,7 +69,7 @@ public final class NaiveShard extends NaiveView {
   final TokenRules tokenRules = new TokenRules(this);
   private final SaleRules saleRules = new SaleRules(this);
   final HoldRules holdRules = new HoldRules(this, saleRules);
-  private final BookingRules bookingRules = new BookingRules(this, saleRules);
+  final BookingRules bookingRules = new BookingRules(this, saleRules);
   private final ReleaseRules releaseRules = new ReleaseRules(this);
   private final OrderRules orderRules = new OrderRules(this, releaseRules, saleRules);
   private final WaitingListOfferRules offerRules = new WaitingListOfferRules(this, releaseRules);

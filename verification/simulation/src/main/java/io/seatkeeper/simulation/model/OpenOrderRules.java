@@ -45,6 +45,9 @@ final class OpenOrderRules {
 
   /** The first behaviour version that has all of an opening. */
   static int requiredVersion(OpenOrder open) {
+    if (!open.note().source().isEmpty()) {
+      return 29;
+    }
     if (open.withoutFees() || !open.note().equals(ShopNote.NONE)) {
       return 13;
     }
@@ -75,7 +78,8 @@ final class OpenOrderRules {
     NaiveToken token = requireUsableToken(command, group);
     List<OrderItem> items = wanted.isEmpty() ? allHeldItems(token, group) : wanted;
     checkItems(items, command, group);
-    annotationRules.checkPromoCodeLimit(command);
+    annotationRules.checkPromoCodeLimit(
+        command.event(), command.code().code(), command.code().mostOrders());
     ClaimRules.PricedOrder priced =
         new ClaimRules(shard, command, some -> linesAtListPrice(command, some)).price(items);
     String currency =
@@ -166,6 +170,7 @@ final class OpenOrderRules {
   }
 
   private void checkShape(OpenOrder command) {
+    shard.checkBehaviour(requiredVersion(command));
     int length = command.order().length();
     ModelRejection.throwIf(length == 0 || length > 64, Rejection.MALFORMED_COMMAND, "order");
     ModelRejection.throwIf(command.token() == 0, Rejection.MALFORMED_COMMAND, "token");
@@ -176,6 +181,7 @@ final class OpenOrderRules {
     ModelRejection.throwIf(
         note.reference().length() > 128
             || note.basket().length() > 128
+            || note.source().length() > 2048
             || note.metadata().length() > 2048,
         Rejection.MALFORMED_COMMAND,
         "note");

@@ -4,11 +4,13 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
@@ -46,14 +48,12 @@ final class OrderAnnotationRules {
     ModelRejection.throwIf(!possible, Rejection.MALFORMED_COMMAND, "code");
   }
 
-  void checkPromoCodeLimit(OpenOrder command) {
-    OrderCode code = command.code();
+  void checkPromoCodeLimit(int event, String code, int limit) {
     int uses = 0;
-    for (PromoCodeUsage use : promoCodeUsage(command.event())) {
-      uses += use.code().equals(code.code()) ? use.orders() : 0;
+    for (PromoCodeUsage use : promoCodeUsage(event)) {
+      uses += use.code().equals(code) ? use.orders() : 0;
     }
-    ModelRejection.throwIf(
-        code.mostOrders() > 0 && uses >= code.mostOrders(), Rejection.CODE_USED_UP, code.code());
+    ModelRejection.throwIf(limit > 0 && uses >= limit, Rejection.CODE_USED_UP, code);
   }
 
   /** The codes of an event with the orders that count, by name. */
@@ -136,6 +136,18 @@ final class OrderAnnotationRules {
             0,
             marks.tickets(),
             marks.attempt()));
+  }
+
+  /** An order with its only payment attempt. */
+  static OrderView withAttempt(RecordPaymentAttempt command, OrderView order) {
+    ModelRejection.throwIf(
+        BalanceRules.chargedAmount(order) == 0, Rejection.PAYMENT_NOT_NEEDED, order.reference());
+    PaymentAttempt attempt = new PaymentAttempt(command.payment(), command.method());
+    ModelRejection.throwIf(
+        !List.of(PaymentAttempt.NONE, attempt).contains(order.annotations().attempt()),
+        Rejection.PAYMENT_DIFFERS,
+        order.reference());
+    return withAnnotations(order, order.annotations().withAttempt(attempt));
   }
 
   /** A token lives a minute longer than its open order. */

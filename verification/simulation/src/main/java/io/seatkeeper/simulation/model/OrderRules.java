@@ -5,6 +5,7 @@ import static io.seatkeeper.simulation.model.NaiveObject.FREE;
 
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
@@ -12,6 +13,7 @@ import io.seatkeeper.core.command.OrderCommand.FailOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.RecordRefund;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
@@ -62,6 +64,7 @@ final class OrderRules {
           case RecordRefundFailure failure -> 10;
           case OpenOrder open -> OpenOrderRules.requiredVersion(open);
           case OrderCommand.StartPurchase start -> 28;
+          case RecordPaymentAttempt _, ConfirmExpiredOrder _ -> 29;
           case CorrectOrder correct -> 9;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
@@ -83,8 +86,8 @@ final class OrderRules {
       case ExtendReservation extend ->
           new Outcome.OrderConfirmed(
               update(extend, annotationRules::extendReservation).reference(), 0);
-      case OrderCommand.RecordPaymentAttempt _, OrderCommand.ConfirmExpiredOrder _ ->
-          throw new UnsupportedOperationException("not modelled yet");
+      case RecordPaymentAttempt attempt -> recordAttempt(attempt);
+      case ConfirmExpiredOrder late -> shard.bookingRules.confirmExpired(late);
       case RecordRefundFailure failure -> recordRefundFailure(failure);
     };
   }
@@ -99,6 +102,13 @@ final class OrderRules {
     checkText(command.refund(), 1, "refund");
     OrderView failed = update(command, annotationRules::withFailedRefund);
     return new Outcome.RefundFailureRecorded(failed.reference(), failed.state());
+  }
+
+  private Outcome recordAttempt(RecordPaymentAttempt command) {
+    checkText(command.payment(), 1, "payment");
+    checkText(command.method(), 1, "method");
+    OrderView order = update(command, OrderAnnotationRules::withAttempt);
+    return new Outcome.PaymentRecorded(order.reference(), order.state());
   }
 
   private <C extends OrderCommand> OrderView update(

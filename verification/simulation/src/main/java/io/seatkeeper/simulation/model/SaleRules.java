@@ -58,6 +58,25 @@ final class SaleRules {
     }
   }
 
+  /**
+   * What an expired order may take: the general sale's places, or else those of running presales.
+   */
+  ChannelAccess requireLateAccess(NaiveEvent event) {
+    List<String> presales =
+        NaiveSale.activePresales(event, shard.wallMillis).stream()
+            .map(PresaleWindow::channel)
+            .toList();
+    if (event.sale.state() == SaleState.SCHEDULED && !presales.isEmpty()) {
+      return new ChannelAccess(
+          false,
+          presales.stream().filter(channel -> !channel.isEmpty()).toList(),
+          Caller.ORGANISER,
+          !presales.contains(""));
+    }
+    checkOpen(event, new Caller.Buyer(""));
+    return ChannelAccess.GENERAL;
+  }
+
   /** With a waiting room, a buyer must have been admitted or have a presale code. */
   void checkAdmitted(NaiveEvent event, Caller caller, long token) {
     if (event.room != null && event.room.plan.on() && caller instanceof Caller.Buyer buyer) {

@@ -2,8 +2,10 @@ package io.seatkeeper.simulation.workload;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.outcome.OrderState;
@@ -56,5 +58,20 @@ final class OrderAnnotationCommandGenerator {
             ? random.oneOf("refund-" + order.reference(), "part-1", "")
             : random.oneOf(order.refunds()).refund();
     return new RecordRefundFailure(event, order.reference(), refund);
+  }
+
+  /** A payment attempt, or the late confirmation of an order that has one; at times out of turn. */
+  Command attemptOrLateConfirmation(int event, OrderView order) {
+    if (random.chance(order.annotations().attempt().isNone() ? 8 : 88)) {
+      return new ConfirmExpiredOrder(
+          event, order.reference(), random.onceIn(40) ? -1 : random.oneOf(0, 1, 1, 2));
+    }
+    return new RecordPaymentAttempt(
+        event,
+        order.reference(),
+        random.chance(92)
+            ? "pay-" + order.reference()
+            : random.oneOf("", "another", "x".repeat(129)),
+        random.chance(90) ? "ideal" : random.oneOf("", "paypal"));
   }
 }

@@ -74,6 +74,13 @@ final class OrderCommandGenerator {
       boolean purchases = VersionedFeature.PURCHASES.isEnabledAt(context.behaviourVersion());
       return purchases && random.chance(40) ? startPurchase(event) : open(event, null);
     }
+    List<OrderView> expired =
+        known.stream()
+            .filter(order -> order.state() == OrderState.EXPIRED && !order.isFree())
+            .toList();
+    if (!expired.isEmpty() && random.chance(20)) {
+      return annotations.attemptOrLateConfirmation(event.event(), random.oneOf(expired));
+    }
     if (random.chance(25) && !context.refundsDue(event.workspace()).isEmpty()) {
       OrderView due = random.oneOf(context.refundsDue(event.workspace()));
       return advanceOrder(due.event(), due);
@@ -171,8 +178,18 @@ final class OrderCommandGenerator {
       case 0, 1 -> ShopNote.NONE;
       case 2 -> new ShopNote("shop-" + orders, "{}", "");
       case 3 -> new ShopNote("", "x".repeat(2047 + orders % 4), "another");
+      case 4 -> new ShopNote("", "", "basket", source());
       default -> new ShopNote("", "", "basket");
     };
+  }
+
+  private String source() {
+    if (orders % 5 == 0) {
+      return "x".repeat(2048 + orders % 2);
+    }
+    return VersionedFeature.ORDER_SOURCES.isEnabledAt(context.behaviourVersion())
+        ? "ref=poster"
+        : "";
   }
 
   private List<OrderItem> items(EventView event, long token) {
@@ -214,6 +231,14 @@ final class OrderCommandGenerator {
 
   /** Returns the next command for an order, valid or not. */
   private Command advanceOrder(int event, OrderView order) {
+    if (random.chance(
+        order.isFree()
+            ? 1
+            : order.state() == OrderState.EXPIRED
+                ? 60
+                : order.state() == OrderState.OPEN ? 12 : 3)) {
+      return annotations.attemptOrLateConfirmation(event, order);
+    }
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
     if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
       return corrections.nextCommand(event, order);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.outcome.ApplyResult;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.outcome.Outcome;
@@ -40,6 +41,7 @@ class WorkloadGeneratorTest {
   private static int mostObjects;
   private static int mostEventsOfOneGroup;
   private static int timesFallen;
+  private static int lateBookings;
   private static int stepsWithArchivedOrders;
 
   @BeforeAll
@@ -66,6 +68,11 @@ class WorkloadGeneratorTest {
           .merge(refused.rejection(), 1, Integer::sum);
     } else {
       ACCEPTED.add(command);
+      if (command == ConfirmExpiredOrder.class
+          && outcome instanceof Outcome.OrderConfirmed done
+          && done.objects() > 0) {
+        lateBookings++;
+      }
     }
   }
 
@@ -253,5 +260,13 @@ class WorkloadGeneratorTest {
   @Test
   void shouldLetStatedTimeFall() {
     assertThat(timesFallen).isGreaterThan(SEEDS * 10);
+  }
+
+  @Test
+  void shouldBookAndRejectExpiredOrders() {
+    assertThat(lateBookings).isGreaterThan(SEEDS / 4);
+    assertThat(REFUSED.get(ConfirmExpiredOrder.class))
+        .containsKeys(
+            Rejection.OBJECT_NOT_FREE, Rejection.ORDER_STEP_NOT_POSSIBLE, Rejection.PAYMENT_NEEDED);
   }
 }

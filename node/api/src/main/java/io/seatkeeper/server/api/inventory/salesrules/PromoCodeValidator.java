@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Selection;
+import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.TierAllocation;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
@@ -158,6 +159,18 @@ public final class PromoCodeValidator {
               + ". Order the others without it");
     }
     return tickets == 0 ? OrderCode.NONE : toOrderCode(code);
+  }
+
+  /**
+   * How many orders may use the code that an order of an event has; 0 for any number. A code that
+   * cannot be looked up there counts as single-use.
+   */
+  public int usageLimit(EventMetadata event, OrderAnnotations order) {
+    if (order.code().isEmpty()) {
+      return 0;
+    }
+    CodeMatch code = order.codeEvent() == event.number() ? store.find(event, order.code()) : null;
+    return code == null ? 1 : code.maxOrders();
   }
 
   public static OrderCode toOrderCode(CodeMatch code) {

@@ -203,6 +203,7 @@ final class ChangeMapper {
   static boolean changesOnlyItsState(OrderView order) {
     return order.ledger().isEmpty()
         && !order.annotations().prolonged()
+        && order.annotations().attempt().isNone()
         && order.annotations().extendedUntilWallMillis() == 0
         && order.annotations().failedRefunds().isEmpty();
   }
