@@ -11,6 +11,7 @@ import './office-dates.js';
 import './office-deleted.js';
 import './office-deletion.js';
 import './office-door.js';
+import './office-embed.js';
 import './office-figures.js';
 import './office-map.js';
 import './office-orders.js';
@@ -281,6 +282,8 @@ export class OfficeEvent extends OfficePart {
         return html`<office-resale .desk=${desk} .event=${event}></office-resale>`;
       case 'audience':
         return html`<office-audience .desk=${desk} .event=${event} .zone=${zone}></office-audience>`;
+      case 'embed':
+        return html`<office-embed .desk=${desk} .event=${event} ?listed=${this.show?.listed}></office-embed>`;
       case 'dates':
         return html`<office-dates .desk=${desk} .event=${event} .zone=${this.show?.timeZone || zone} .startsAt=${this.show?.startsAt}></office-dates>`;
       case 'books':

@@ -28,7 +28,7 @@ const EVENT = [
   { name: 'prices', pages: ['prices', 'sale', 'rules', 'resale', 'room'] },
   { name: 'map', pages: ['map', 'seat'] },
   { name: 'show', pages: ['show', 'checkout', 'dates'] },
-  { name: 'marketing', pages: ['codes', 'audience'] },
+  { name: 'marketing', pages: ['codes', 'audience', 'embed'] },
   { name: 'onSite', pages: ['door', 'till'] },
   { name: 'reports', pages: ['reports', 'books'] },
 ];

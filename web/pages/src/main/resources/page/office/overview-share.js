@@ -2,6 +2,7 @@
 import { css, html, nothing } from 'lit';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
+import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { QUIET_ZONE, renderQrCode } from './staff-parts.js';
 import { textsOf } from './texts.js';
@@ -57,7 +58,8 @@ export class OverviewShare extends OfficePart {
       <div class="pictures">${renderQrCode(link, text('share.qrCode'))}${poster ? html`<img src="/v1/pictures/${poster}" alt="">` : nothing}</div>
       <input id="event-link" readonly aria-label=${text('share.link')} .value=${link.url}>
       <div class="line"><button class="go small" id="copy-link" @click=${() => this.copyField('#event-link')}>${text('share.copy')}</button>
-        <button class="plain small" id="download-qr" @click=${() => this.download(link)}>${text('share.download')}</button></div></section>` : nothing;
+        <button class="plain small" id="download-qr" @click=${() => this.download(link)}>${text('share.download')}</button></div>
+      <a id="to-embed" href=${eventPlace(this.event, 'embed')}>${text('share.embed')}</a></section>` : nothing;
   }
 }
 

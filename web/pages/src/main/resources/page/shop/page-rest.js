@@ -6,6 +6,7 @@ import { confirmationStyle } from './page-confirmation.js';
 import { figuresStyle, renderFigures, renderProof, renderPulse } from './page-figures.js';
 import { footerStyle, renderFooter } from './page-footer.js';
 import { renderLapsed } from './page-lapsed.js';
+import { reportToOpener } from './page-opener.js';
 import { renderOrderStep, renderOrders } from './page-order.js';
 import { rest } from './page-parts.js';
 import { restStyle } from './page-rest-style.js';
@@ -20,7 +21,7 @@ import { dialogStyle, renderDialog, renderThumbnail } from './show-dialog.js';
  */
 const parts = {
   styles: [restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle, waitingListLinkStyle],
-  CardForm, dropAddress, renderBought, renderLapsed, renderOrderStep, renderOrders,
+  CardForm, dropAddress, reportToOpener, renderBought, renderLapsed, renderOrderStep, renderOrders,
   renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderJoinCategories, renderWaitingList,
   dialogStyle, renderDialog, renderThumbnail, renderFooter, renderFigures, renderProof, renderPulse,
 };

@@ -237,6 +237,7 @@ export class SeatPage extends LitElement {
   }
 
   takeRest() {
+    rest.parts?.reportToOpener(this.shop);
     this.shadowRoot?.adoptedStyleSheets.push(...rest.parts?.styles.flatMap((each) => each.styleSheet ?? []) ?? []);
     this.requestUpdate();
   }

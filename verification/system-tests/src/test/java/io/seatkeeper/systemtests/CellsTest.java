@@ -106,6 +106,16 @@ class CellsTest {
   }
 
   @Test
+  void shouldEmbedAnEventOfAnotherCell() {
+    succeeded(createIn(eu, "embedded", "america"));
+    succeeded(us.put("/v1/embed-sites", "{\"sites\":[\"venue.example\"]}"));
+    String path = "/e/embedded/embed?site=https://venue.example";
+
+    Until.holds("its cell allows the site", () -> eu.get(path).status() == 200);
+    assertThat(eu.get(path).header("content-security-policy")).endsWith("https://venue.example");
+  }
+
+  @Test
   void shouldKeepAGroupInOneCell() {
     succeeded(createIn(eu, "run.one", "america"));
 

@@ -3,6 +3,7 @@ package io.seatkeeper.testsupport;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,10 +28,15 @@ public final class Accessibility {
 
   /** Fails on serious and critical violations in the page's current state. */
   public static void assertAccessible(Page page, String state) {
-    if (!Boolean.TRUE.equals(page.evaluate("() => 'axe' in window"))) {
-      page.evaluate(AXE);
+    assertAccessible(page.mainFrame(), state);
+  }
+
+  /** The same for one frame, which a check of its page does not enter. */
+  public static void assertAccessible(Frame frame, String state) {
+    if (!Boolean.TRUE.equals(frame.evaluate("() => 'axe' in window"))) {
+      frame.evaluate(AXE);
     }
-    assertThat((Iterable<?>) page.evaluate(FIND_VIOLATIONS))
+    assertThat((Iterable<?>) frame.evaluate(FIND_VIOLATIONS))
         .as("serious and critical violations while the page shows: " + state)
         .isEmpty();
   }

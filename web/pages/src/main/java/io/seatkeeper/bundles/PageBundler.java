@@ -54,6 +54,7 @@ public final class PageBundler {
           new Bundle("receipt-page"),
           new Bundle("waiting-list-page"),
           new Bundle("door-page"),
+          new Bundle("embed-frame"),
           new Bundle("page-start"),
           new Bundle("map-worker"),
           new Bundle("puzzle-worker"));

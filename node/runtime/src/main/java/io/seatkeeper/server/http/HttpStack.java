@@ -30,6 +30,7 @@ import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.LiveFeedLimits;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.telemetry.Tracing;
+import io.seatkeeper.server.ticketing.embed.EmbedHandler;
 import io.seatkeeper.server.ticketing.page.PageHandler;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
@@ -143,7 +144,11 @@ final class HttpStack implements AutoCloseable {
             tracing,
             new TroubledRequests(config.telemetry().slowRequestMillis()),
             context.mail()::pagesUrl,
-            pageHandler(config, router.wrapPages(page, new ResponseWriter(config.origins()))),
+            pageHandler(
+                config,
+                router.wrapPages(
+                    new EmbedHandler(page, api.listings(), api.texts().pageTexts(), api::pageTheme),
+                    new ResponseWriter(config.origins()))),
             time,
             context.background()::recordRejection);
     this.ports = TlsPorts.open(config, metricRegistry);

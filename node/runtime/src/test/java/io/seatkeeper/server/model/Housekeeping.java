@@ -26,6 +26,9 @@ final class Housekeeping {
     run.change(owner, "PUT /v1/profile", JsonObject.of("name", name));
     requireShown(run, event, "/v1/appearance", color, true);
     requireShown(run, event, "/v1/profile", name, true);
+    String site = color.substring(1) + ".example";
+    run.change(owner, "PUT /v1/embed-sites", JsonObject.of("sites", List.of(site)));
+    requireShown(run, event, "/v1/embed-sites", site, true);
     run.change(
         owner,
         "PUT /v1/texts/{language}/{text}",

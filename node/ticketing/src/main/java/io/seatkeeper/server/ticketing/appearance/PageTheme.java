@@ -1,6 +1,7 @@
 package io.seatkeeper.server.ticketing.appearance;
 
 import io.seatkeeper.server.ticketing.page.files.PageFile;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -10,6 +11,7 @@ import java.util.Map;
  * @param headerImage its URL
  * @param banner the URL of a small copy of the header image
  * @param files the thumbnails by path, so that a crowd loads them from memory
+ * @param embedSites the websites that may embed the shop
  */
 public record PageTheme(
     String venue,
@@ -17,8 +19,9 @@ public record PageTheme(
     String logo,
     String headerImage,
     String banner,
-    Map<String, PageFile> files) {
-  public static final PageTheme NONE = new PageTheme("", "", "", "", "", Map.of());
+    Map<String, PageFile> files,
+    List<Website> embedSites) {
+  public static final PageTheme NONE = new PageTheme("", "", "", "", "", Map.of(), List.of());
 
   /** Overrides the variables of {@code page.css}, with the same selectors. */
   public String css() {

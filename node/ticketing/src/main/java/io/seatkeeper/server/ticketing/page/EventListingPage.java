@@ -11,12 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The list of events for buyers. It needs no script, so search engines and the oldest phones can
  * read it.
  */
-final class EventListingPage {
+public final class EventListingPage {
   /** A shorter list needs no search. */
   private static final int MIN_SEARCHED = 10;
 
@@ -58,16 +59,7 @@ final class EventListingPage {
     List<List<PublicEventListing>> matching = byProduction(requested.filter(all));
     EventListingQuery query = requested.clampPage(matching.size());
     List<List<PublicEventListing>> shows = query.pageOf(matching);
-    EventListingTexts words = new EventListingTexts(texts, language);
-    boolean searchable = matching.size() >= MIN_SEARCHED || !query.search().isEmpty();
-    String items =
-        (searchable ? searchForm(query, words) : "")
-            + (shows.isEmpty()
-                ? "<p role=\"status\">"
-                    + PageDocument.escape(words.text("shows.searchNone"))
-                    + "</p>"
-                : renderItems(shows, words))
-            + pageLinks(query, matching.size(), words);
+    String items = renderPage(matching, query, new EventListingTexts(texts, language));
     PublicEventListing.Branding letterhead = all.getFirst().letterhead();
     String title = texts.text(language, "shows.title");
     return document
@@ -88,6 +80,25 @@ final class EventListingPage {
                 all.getFirst().legal().html(texts, language),
                 "find",
                 find));
+  }
+
+  /** The search, cards and page links that a URL's query selects, for another document. */
+  public static String renderList(
+      List<PublicEventListing> all, @Nullable String urlQuery, EventListingTexts words) {
+    EventListingQuery query = EventListingQuery.parse(urlQuery);
+    List<List<PublicEventListing>> matching = byProduction(query.filter(all));
+    return renderPage(matching, query.clampPage(matching.size()), words);
+  }
+
+  private static String renderPage(
+      List<List<PublicEventListing>> matching, EventListingQuery query, EventListingTexts words) {
+    List<List<PublicEventListing>> shows = query.pageOf(matching);
+    boolean searchable = matching.size() >= MIN_SEARCHED || !query.search().isEmpty();
+    return (searchable ? searchForm(query, words) : "")
+        + (shows.isEmpty()
+            ? "<p role=\"status\">" + PageDocument.escape(words.text("shows.searchNone")) + "</p>"
+            : renderItems(shows, words))
+        + pageLinks(query, matching.size(), words);
   }
 
   private static String searchForm(EventListingQuery query, EventListingTexts words) {
@@ -250,7 +261,7 @@ final class EventListingPage {
   }
 
   /** The path of an event's page. Event keys need no escaping. */
-  static String eventPath(PublicEventListing show) {
+  public static String eventPath(PublicEventListing show) {
     return "/e/" + show.event();
   }
 }

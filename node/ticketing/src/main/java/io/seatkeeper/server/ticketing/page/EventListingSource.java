@@ -1,6 +1,8 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.core.command.Prices;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -15,5 +17,13 @@ public interface EventListingSource {
   /** The listings of all cells, whereas {@link #listings} has this cell's. */
   default CompletionStage<List<PublicEventListing>> listingsOfAllCells() {
     return listings();
+  }
+
+  /** An event with the prices that it advertises. */
+  record PricedListing(PublicEventListing listing, Prices prices) {}
+
+  /** Finds any event of this cell but a draft. Unlike the lists, it fails if it cannot read. */
+  default CompletionStage<Optional<PricedListing>> find(String event) {
+    return CompletableFuture.completedStage(Optional.empty());
   }
 }

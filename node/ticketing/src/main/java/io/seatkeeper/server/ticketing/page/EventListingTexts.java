@@ -13,18 +13,18 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The texts of an event's listing in one language. */
-final class EventListingTexts {
+public final class EventListingTexts {
   private final PageTexts texts;
   private final String language;
   private final Locale locale;
 
-  EventListingTexts(PageTexts texts, String language) {
+  public EventListingTexts(PageTexts texts, String language) {
     this.texts = texts;
     this.language = language;
     this.locale = language.equals("en") ? Locale.UK : Locale.of(language);
   }
 
-  String text(String name) {
+  public String text(String name) {
     return texts.text(language, name);
   }
 
@@ -34,7 +34,7 @@ final class EventListingTexts {
   }
 
   /** The day and time of one date, or the first and last day of several. */
-  String formatDates(List<PublicEventListing> dates) {
+  public String formatDates(List<PublicEventListing> dates) {
     List<ZonedDateTime> starts =
         dates.stream()
             .flatMap(date -> Stream.ofNullable(date.starts()).map(time -> time.atZone(date.zone())))
@@ -74,7 +74,7 @@ final class EventListingTexts {
         .format(time.atZone(zone));
   }
 
-  String saleStatus(PublicEventListing show) {
+  public String saleStatus(PublicEventListing show) {
     Instant opens = show.onSaleAt();
     return switch (show.sale()) {
       case ON_SALE -> text("shows.onSale");
@@ -92,19 +92,20 @@ final class EventListingTexts {
 
   /** The lowest price; empty if the event cannot be bought or has no price. */
   String lowestPrice(PublicEventListing show) {
-    boolean sells =
-        show.sale() == PublicEventListing.Sale.ON_SALE
-            || show.sale() == PublicEventListing.Sale.ANNOUNCED;
-    if (!sells || show.minAmount() < 0 || show.currency().isEmpty()) {
+    if (!show.sale().showsPrices() || show.minAmount() < 0 || show.currency().isEmpty()) {
       return "";
     }
-    Currency currency = Currency.getInstance(show.currency());
+    return text("shows.from").replace("{price}", formatPrice(show.minAmount(), show.currency()));
+  }
+
+  /** Formats an amount in minor units. */
+  public String formatPrice(long amount, String currencyCode) {
+    Currency currency = Currency.getInstance(currencyCode);
     NumberFormat money = NumberFormat.getCurrencyInstance(locale);
     money.setCurrency(currency);
     money.setMinimumFractionDigits(currency.getDefaultFractionDigits());
     money.setMaximumFractionDigits(currency.getDefaultFractionDigits());
-    return text("shows.from")
-        .replace("{price}", money.format(toMajorUnits(show.minAmount(), currency)));
+    return money.format(toMajorUnits(amount, currency));
   }
 
   static BigDecimal toMajorUnits(long amount, Currency currency) {

@@ -67,7 +67,8 @@ record HtmlInliner(String template, Map<String, String> inlined, String policy) 
 
   /**
    * Adds the venue's colors to the styles, and its name and images to the root element, where
-   * scripts read them. Fills {@code @venue@}, and {@code @venue-small@} for pages that crowds load.
+   * scripts read them. Fills {@code @venue@}, {@code @venue-small@} for pages that crowds load, and
+   * {@code @venue-name@}, which has no header image.
    */
   HtmlInliner withTheme(PageTheme theme) {
     Map<String, String> themed = new HashMap<>(inlined);
@@ -80,6 +81,7 @@ record HtmlInliner(String template, Map<String, String> inlined, String policy) 
         template
             .replace(ROOT, ROOT + attributes)
             .replace("@venue@", venueHeader(theme, theme.headerImage()))
+            .replace("@venue-name@", venueHeader(theme, ""))
             .replace("@venue-small@", venueHeader(theme, theme.banner())),
         themed);
   }

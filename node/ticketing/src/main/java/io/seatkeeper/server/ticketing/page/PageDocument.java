@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * One of the pages' HTML documents: identical for everyone apart from the language and the names
  * filled in.
  */
-final class PageDocument {
+public final class PageDocument {
   /** Stands for a text such as {@code line.title}, or for a value passed to the document. */
   private static final Pattern PLACEHOLDER = Pattern.compile("@([\\w.-]+)@");
 
@@ -68,7 +68,7 @@ final class PageDocument {
    * This document with the venue's appearance, built once per change. Take a response's HTML and
    * security policy from the same result, because the policy has the hash of the styles.
    */
-  PageDocument withTheme(PageTheme current) {
+  public PageDocument withTheme(PageTheme current) {
     PageDocument themed = lastThemed;
     if (themed == null || !Objects.equals(themed.theme, current)) {
       themed = new PageDocument(this, current);
@@ -120,7 +120,7 @@ final class PageDocument {
    *
    * @param cards the card form on the page; null for none
    */
-  String securityPolicy(@Nullable CardForm cards) {
+  public String securityPolicy(@Nullable CardForm cards) {
     String policy = currentInliner().policy();
     return cards == null
         ? policy
@@ -137,7 +137,7 @@ final class PageDocument {
    * @param names values to escape
    * @param markup values to insert unescaped
    */
-  byte[] html(
+  public byte[] html(
       PageTexts texts, String language, Map<String, String> names, Map<String, String> markup) {
     HtmlInliner inliner = currentInliner();
     return PLACEHOLDER
@@ -170,7 +170,7 @@ final class PageDocument {
   }
 
   /** Escapes a text for HTML and XML, including attribute values. */
-  static String escape(String text) {
+  public static String escape(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")

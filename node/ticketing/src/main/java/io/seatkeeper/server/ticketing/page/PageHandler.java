@@ -48,6 +48,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   /** The path from which other sites load the map. Its documented API holds in every release. */
   private static final String MAP_PATH = "/map/1/";
 
+  /** The script that other sites load to embed the shop. Its path is the same in every release. */
+  private static final String EMBED_SCRIPT = "/embed.js";
+
   private static final String LIVE_KEY = "pk_live_";
   private static final String SHOP = "shop=";
 
@@ -135,6 +138,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     liveReload.serveFrom(sources);
   }
 
+  /** Loads a document for another handler, with this one's live reload. */
+  public PageDocument document(String file) {
+    return new PageDocument(liveReload, file);
+  }
+
   /** The event whose page or order a request reads; null for any other request. */
   public static @Nullable String eventOf(HttpServerRequest request) {
     String path = String.valueOf(request.path());
@@ -148,8 +156,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   @Override
   public void handle(HttpServerRequest request) {
     HttpServerResponse response = request.response();
-    response.putHeader("x-content-type-options", "nosniff");
-    response.putHeader("referrer-policy", "no-referrer");
+    PageResponses.putSecurityHeaders(response);
     if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
       response.putHeader(HttpHeaders.ALLOW, "GET, HEAD");
       PageResponses.sendText(request, 405, ONLY_READ);
@@ -167,6 +174,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private @Nullable PageFile findFile(String path) {
     if (path.startsWith(MAP_PATH)) {
       return findFile(StaticFiles.PAGE + path.substring(MAP_PATH.length()));
+    }
+    if (path.equals(EMBED_SCRIPT)) {
+      return findFile("/page" + path);
     }
     liveReload.refreshTexts(texts);
     PageFile newer =
@@ -188,7 +198,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
           request,
           legal -> send(request, lostOrderPage.document(), Map.of(), Map.of("legal", legal), null));
     } else if (BOX_OFFICE_PATHS.contains(path)) {
-      sendDocument(request, boxOfficeDocument, Map.of(), Map.of(), null);
+      // It frames the embedded shop as a preview.
+      PageResponses.sendHtml(
+          request,
+          boxOfficeDocument.securityPolicy(null) + "; frame-src 'self'",
+          boxOfficeDocument.html(texts, VisitorLanguage.of(request), Map.of(), Map.of()));
     } else if (path.equals(CARD_TEST)) {
       // Only here may the provider's script run in the box office.
       CardForm cards = policy.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);

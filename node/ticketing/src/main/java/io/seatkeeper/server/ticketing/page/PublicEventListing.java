@@ -50,7 +50,7 @@ public record PublicEventListing(
     private static final List<String> TOWN_FIRST =
         List.of("GB", "IE", "US", "CA", "AU", "NZ", "IN", "ZA");
 
-    String nameAndTown() {
+    public String nameAndTown() {
       return name.isEmpty() || town.isEmpty() ? name + town : name + ", " + town;
     }
 
@@ -73,7 +73,11 @@ public record PublicEventListing(
     PAUSED,
     SOLD_OUT,
     OVER,
-    CALLED_OFF
+    CALLED_OFF;
+
+    public boolean showsPrices() {
+      return this == ON_SALE || this == ANNOUNCED;
+    }
   }
 
   /** The text by which visitors find it. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Determines a visitor's language: from the link ({@code ?lang=de}), an earlier choice or the
  * browser's preference; otherwise English.
  */
-final class VisitorLanguage {
+public final class VisitorLanguage {
   private static final String FIELD = "lang=";
   private static final String COOKIE = "seatkeeper-language";
   private static final Duration COOKIE_MAX_AGE = Duration.ofDays(365);
@@ -39,6 +39,14 @@ final class VisitorLanguage {
     return chosen == null
         ? fromAcceptLanguage(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE))
         : chosen;
+  }
+
+  /** The language of a page that neither reads nor sets cookies. */
+  public static String withoutCookies(HttpServerRequest request) {
+    String named = fromQuery(request.query());
+    return named == null
+        ? fromAcceptLanguage(request.getHeader(HttpHeaders.ACCEPT_LANGUAGE))
+        : named;
   }
 
   /** Whether a link or cookie overrides the browser's language preference. */

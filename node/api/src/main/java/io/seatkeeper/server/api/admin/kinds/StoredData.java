@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.admin.setup.GoLiveEndpoint;
 import io.seatkeeper.server.api.admin.setup.IntegrationSettingsStore;
 import io.seatkeeper.server.api.admin.staff.LoginThrottle;
 import io.seatkeeper.server.api.admin.staff.StaffStore;
+import io.seatkeeper.server.api.inventory.appearance.EmbedSites;
 import io.seatkeeper.server.api.inventory.charts.CapacityOverrides;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
@@ -113,6 +114,7 @@ public final class StoredData {
               PictureStore.KIND,
               OrganiserProfileStore.KIND,
               Appearance.KIND,
+              EmbedSites.KIND,
               EnabledMethods.KIND,
               CustomTextStore.KIND,
               SellerRequests.SELLER,

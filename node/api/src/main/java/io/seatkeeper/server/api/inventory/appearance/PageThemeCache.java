@@ -6,12 +6,14 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.Appearance;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Profile;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.appearance.Thumbnail;
+import io.seatkeeper.server.ticketing.appearance.Website;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.StaticFiles;
 import java.util.Comparator;
@@ -27,12 +29,14 @@ final class PageThemeCache {
 
   private final Shard catalogue;
   private final OrganiserProfileStore profiles;
+  private final DocumentStore<EmbedSites> sites;
   private @Nullable Source source;
   private volatile PageTheme theme = PageTheme.NONE;
 
-  PageThemeCache(Shard catalogue, OrganiserProfileStore profiles) {
+  PageThemeCache(Shard catalogue, OrganiserProfileStore profiles, DocumentStore<EmbedSites> sites) {
     this.catalogue = catalogue;
     this.profiles = profiles;
+    this.sites = sites;
   }
 
   /**
@@ -42,7 +46,8 @@ final class PageThemeCache {
       Profile profile,
       Appearance appearance,
       Optional<Thumbnail> logo,
-      Optional<Thumbnail> banner) {
+      Optional<Thumbnail> banner,
+      EmbedSites embed) {
     PageTheme toTheme() {
       return new PageTheme(
           Objects.requireNonNullElse(profile.name(), ""),
@@ -54,7 +59,8 @@ final class PageThemeCache {
               .collect(
                   Collectors.toUnmodifiableMap(
                       Source::pathOf,
-                      image -> PageFile.of(Thumbnail.CONTENT_TYPE, image.jpeg().toArray(), true))));
+                      image -> PageFile.of(Thumbnail.CONTENT_TYPE, image.jpeg().toArray(), true))),
+          embed.sites().stream().flatMap(site -> Website.parse(site).stream()).toList());
     }
 
     private static String pathOf(Thumbnail image) {
@@ -99,6 +105,7 @@ final class PageThemeCache {
         profile,
         appearance,
         profiles.thumbnails().find(profile.logo(), Thumbnail.Size.LOGO),
-        profiles.thumbnails().find(appearance.headerImage(), Thumbnail.Size.BANNER));
+        profiles.thumbnails().find(appearance.headerImage(), Thumbnail.Size.BANNER),
+        sites.get(workspace, EmbedSites.NAME).record());
   }
 }

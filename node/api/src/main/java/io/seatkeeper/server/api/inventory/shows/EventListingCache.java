@@ -22,6 +22,7 @@ import io.seatkeeper.server.api.inventory.salesrules.TierAvailability;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.FurtherDate;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
@@ -34,7 +35,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,6 +56,7 @@ public final class EventListingCache implements EventListingSource {
   static final long FRESH_NANOS = Duration.ofSeconds(2).toNanos();
 
   private static final int MAX_OTHER_DATES = 60;
+  private static final int MAX_LOOKUPS = 1000;
 
   private static final Comparator<PublicEventListing> NEXT_FIRST =
       Comparator.comparing(
@@ -70,6 +74,7 @@ public final class EventListingCache implements EventListingSource {
   private final OrganiserProfileStore profiles;
   private final Shard catalogue;
   private final DocumentStore<LegalPages> sellers;
+  private final Map<String, Lookup> lookups = BoundedMap.lru(MAX_LOOKUPS);
   private @Nullable CompletableFuture<List<PublicEventListing>> cached;
   private long cachedNanos;
   private long cachedWriteCount;
@@ -103,7 +108,7 @@ public final class EventListingCache implements EventListingSource {
   @Override
   public synchronized CompletionStage<List<PublicEventListing>> listings() {
     CompletableFuture<List<PublicEventListing>> last = cached;
-    long stores = store.documents().writeCount() + cancellations.writeCount();
+    long stores = writeCount();
     if (last == null
         || stores != cachedWriteCount
         || (last.isDone() && time.nanos() - cachedNanos > FRESH_NANOS)) {
@@ -120,6 +125,43 @@ public final class EventListingCache implements EventListingSource {
     return listings().thenCombine(remote.fresh(), EventListingCache::merge);
   }
 
+  private record Lookup(
+      CompletableFuture<Optional<PricedListing>> result, long nanos, long writeCount) {}
+
+  @Override
+  public synchronized CompletionStage<Optional<PricedListing>> find(String event) {
+    Lookup last = lookups.get(event);
+    long writes = writeCount();
+    if (last == null
+        || last.writeCount != writes
+        || (last.result.isDone() && time.nanos() - last.nanos > FRESH_NANOS)) {
+      last =
+          new Lookup(
+              events
+                  .findAsync(WorkspaceScope.any(), event)
+                  .thenApplyAsync(found -> found.flatMap(this::readOne), Thread::startVirtualThread)
+                  .toCompletableFuture(),
+              time.nanos(),
+              writes);
+      lookups.put(event, last);
+    }
+    return last.result;
+  }
+
+  private Optional<PricedListing> readOne(EventMetadata event) {
+    return Optional.ofNullable(
+        readListing(event.key(), store.get(event.workspace(), event.key()), hasLiveWorkspace()));
+  }
+
+  private long writeCount() {
+    return store.documents().writeCount() + cancellations.writeCount();
+  }
+
+  private boolean hasLiveWorkspace() {
+    return catalogue.read(ShardView::workspaces).stream()
+        .anyMatch(each -> each.mode() == Mode.LIVE);
+  }
+
   private static List<PublicEventListing> merge(
       List<PublicEventListing> local, List<PublicEventListing> others) {
     // An event that has just moved is in two cells' lists.
@@ -134,13 +176,12 @@ public final class EventListingCache implements EventListingSource {
 
   private List<PublicEventListing> readAll() {
     List<PublicEventListing> shows = new ArrayList<>();
-    boolean hasLive =
-        catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
+    boolean hasLive = hasLiveWorkspace();
     for (Versioned<Show> details : schedule.eventsNotEnded(time.instant())) {
       try {
-        PublicEventListing show = readListing(details.name(), details, hasLive);
+        PricedListing show = readListing(details.name(), details, hasLive);
         if (show != null) {
-          shows.add(show);
+          shows.add(show.listing());
         }
       } catch (ProblemException | ShardException e) {
         // Its event is deleted, or on its way to another shard.
@@ -180,7 +221,7 @@ public final class EventListingCache implements EventListingSource {
    *
    * @param hasLive whether a live workspace exists, in which case test events are unlisted
    */
-  private @Nullable PublicEventListing readListing(
+  private @Nullable PricedListing readListing(
       String key, Versioned<Show> details, boolean hasLive) {
     EventMetadata event = events.find(WorkspaceScope.of(details.workspace()), key);
     boolean listed =
@@ -195,17 +236,13 @@ public final class EventListingCache implements EventListingSource {
         .read(
             view -> {
               EventView seen = view.event(event.number());
-              return seen == null || seen.sale().state() == SaleState.DRAFT
-                  ? null
-                  : toListing(
-                      seen,
-                      details,
-                      cancellation,
-                      closed,
-                      TierAvailability.of(seen, time.millis()).advertisedPrices(hidden),
-                      listed,
-                      letterhead,
-                      legal);
+              if (seen == null || seen.sale().state() == SaleState.DRAFT) {
+                return null;
+              }
+              Prices prices = TierAvailability.of(seen, time.millis()).advertisedPrices(hidden);
+              return new PricedListing(
+                  toListing(seen, details, cancellation, closed, prices, listed, letterhead, legal),
+                  prices);
             });
   }
 

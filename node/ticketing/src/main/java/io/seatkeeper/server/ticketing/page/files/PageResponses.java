@@ -18,6 +18,11 @@ public final class PageResponses {
 
   private PageResponses() {}
 
+  public static void putSecurityHeaders(HttpServerResponse response) {
+    response.putHeader("x-content-type-options", "nosniff");
+    response.putHeader("referrer-policy", "no-referrer");
+  }
+
   /** Sends a document, which is not cached unless the response already allows that. */
   public static void sendHtml(HttpServerRequest request, String securityPolicy, byte[] html) {
     HttpServerResponse response = request.response();

@@ -1,0 +1,35 @@
+package io.seatkeeper.server.api.inventory.appearance;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.util.List;
+
+/** The websites that may embed a workspace's shop. */
+@Json
+public record EmbedSites(
+    @ApiDoc("Domains or URLs; responses have their origins. Each also allows its `www.` form.")
+        @FieldLimits(max = 100, maxItemLength = 2000)
+        List<String> sites) {
+  public static final DocumentKind<EmbedSites> KIND =
+      new DocumentKind<>(
+          "embed/",
+          EmbedSites.class,
+          new EmbedSites(List.of()),
+          new DocumentOwner.Workspace(),
+          Location.GLOBAL,
+          OnGoLive.COPY,
+          OnRestore.ROLL_BACK,
+          Archiving.NEVER,
+          QuotaClass.NORMAL);
+
+  /** The name of a workspace's only document of this kind. */
+  static final String NAME = "sites";
+}
