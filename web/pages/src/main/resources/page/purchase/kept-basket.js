@@ -173,8 +173,10 @@ function living(kept, until) {
  */
 function isOther({ token, till = {} }, shared) {
   const unanswered = till.asked === true && !shared.till?.paid?.some(({ order }) => order === till.order?.order);
+  // A tab that was busy meanwhile publishes the same token without its order.
+  const missed = unanswered && Boolean(till.order) && !shared.till?.order;
   // A request that also holds the places has no token to compare yet.
-  return till.opening?.holds || (Boolean(till.order || till.opening) && (Boolean(shared.token) || unanswered) && token !== shared.token);
+  return missed || till.opening?.holds || (Boolean(till.order || till.opening) && (Boolean(shared.token) || unanswered) && token !== shared.token);
 }
 
 /**
