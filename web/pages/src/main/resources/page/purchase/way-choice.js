@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * @typedef {{method: string, name: string, maxAmount?: number}} Method
+ * @typedef {{method: string, name: string, minAmount?: number, maxAmount?: number}} Method
  * @typedef {{way: string, until?: string, methods?: Method[]}} Offered
  * @typedef {{name?: string, terms?: string, privacy?: string, imprint?: string, contact?: string}} Seller
  * @typedef {{key: string, label: string, type: string, options?: string[], required?: boolean}} Question

@@ -95,6 +95,24 @@ class EnabledMethodsTest {
   }
 
   @Test
+  void shouldPublishTheAmountLimitsOfTheCurrency() {
+    succeeded(choose("klarna"));
+    assertThat(offered()).contains("name=Klarna, maxAmount=400000");
+
+    succeeded(server.put(shop.path("/prices"), TestShop.PRICES.replace("EUR", "CHF")));
+
+    assertThat(offered()).contains("minAmount=100", "maxAmount=500000");
+  }
+
+  @Test
+  void shouldLetNoCacheKeepTheOfferedMethods() {
+    for (String path : List.of("/overview", "/payment-ways")) {
+      assertThat(server.send("GET", shop.path(path), null, null, Map.of()).header("cache-control"))
+          .contains("no-store");
+    }
+  }
+
+  @Test
   void shouldSayWhyAMethodCannotBeChosen() {
     stripe.dashboard().setUnavailable("eps");
 

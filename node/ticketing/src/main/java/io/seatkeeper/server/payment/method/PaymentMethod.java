@@ -19,6 +19,7 @@ public enum PaymentMethod {
   TWINT("TWINT", Capture.IMMEDIATE, 180, "CHF");
 
   private static final long TWINT_MAX_AMOUNT = 500_000;
+  private static final Map<String, Long> KLARNA_MIN_AMOUNTS = Map.of("CHF", 100L, "NZD", 1_000L);
   private static final Map<String, String> KLARNA_DOMESTIC =
       Map.of("AU", "AUD", "CA", "CAD", "NZ", "NZD", "US", "USD");
 
@@ -65,11 +66,11 @@ public enum PaymentMethod {
   }
 
   /**
-   * The same for an account in a country; null or empty if that is not known. Klarna crosses
-   * borders only within Europe.
+   * The same for an account in a country; empty if that is not known. Klarna crosses borders only
+   * within Europe.
    */
-  public List<String> currenciesIn(@Nullable String country) {
-    if (this != KLARNA || country == null || country.isEmpty()) {
+  public List<String> currenciesIn(String country) {
+    if (this != KLARNA || country.isEmpty()) {
       return currencies();
     }
     String domestic = KLARNA_DOMESTIC.get(country);
@@ -79,18 +80,39 @@ public enum PaymentMethod {
   }
 
   /** Whether an account in a country can take a currency with it. */
-  public boolean acceptsIn(@Nullable String country, String currency) {
+  public boolean acceptsIn(String country, String currency) {
     return currencies.isEmpty() || currenciesIn(country).contains(currency);
   }
 
+  /** The lowest payment, in minor units; null if only the limit for cards applies. */
+  public @Nullable Long minAmount(String currency) {
+    return this == KLARNA ? KLARNA_MIN_AMOUNTS.get(currency) : null;
+  }
+
   /** The highest payment, in minor units; null if only the limit for cards applies. */
-  public @Nullable Long maxAmount() {
+  public @Nullable Long maxAmount(String currency) {
+    if (this == KLARNA) {
+      return klarnaMaxAmount(currency);
+    }
     return this == TWINT ? TWINT_MAX_AMOUNT : null;
   }
 
+  /** What buyers in every country with the currency can pay without financing. */
+  private static long klarnaMaxAmount(String currency) {
+    return switch (currency) {
+      case "CAD", "NZD" -> 200_000;
+      case "CHF" -> 500_000;
+      case "PLN", "RON" -> 2_000_000;
+      case "CZK", "DKK", "NOK", "SEK" -> 10_000_000;
+      default -> 400_000;
+    };
+  }
+
   public boolean accepts(String currency, long amount) {
-    Long max = maxAmount();
-    return (currencies.isEmpty() || currencies().contains(currency))
+    Long min = minAmount(currency);
+    Long max = maxAmount(currency);
+    return acceptsIn("", currency)
+        && (min == null || amount >= min)
         && (max == null || amount <= max);
   }
 

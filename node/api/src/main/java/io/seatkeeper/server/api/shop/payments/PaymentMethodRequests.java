@@ -94,6 +94,10 @@ public final class PaymentMethodRequests {
       @ApiDoc("The method's key, such as ideal or paypal. More may be added.") String method,
       @ApiDoc("The display name.") String name,
       @ApiDoc(
+              "The lowest order total, in minor units; absent if the method has no limit of its"
+                  + " own.")
+          @Nullable Long minAmount,
+      @ApiDoc(
               "The highest order total, in minor units; absent if the method has no limit of its"
                   + " own.")
           @Nullable Long maxAmount) {}

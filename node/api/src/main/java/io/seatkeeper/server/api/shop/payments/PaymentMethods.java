@@ -112,9 +112,7 @@ public final class PaymentMethods {
     if (settingsOf(metadata).hasCard() && policy.test(metadata.mode())) {
       List<OfferedMethod> online =
           onlineMethods(metadata).stream()
-              .map(
-                  method ->
-                      new OfferedMethod(method.apiName(), method.displayName(), method.maxAmount()))
+              .map(method -> toOffered(method, currencyOf(metadata)))
               .toList();
       offered.add(new OfferedWay(CARD, null, online.isEmpty() ? null : online));
     }
@@ -127,6 +125,18 @@ public final class PaymentMethods {
     return offered;
   }
 
+  private static OfferedMethod toOffered(PaymentMethod method, String currency) {
+    return new OfferedMethod(
+        method.apiName(),
+        method.displayName(),
+        method.minAmount(currency),
+        method.maxAmount(currency));
+  }
+
+  private static String currencyOf(EventMetadata event) {
+    return event.readOr("", (_, state) -> state.prices().currency());
+  }
+
   /** The methods that the provider's form offers beside cards, in the event's currency. */
   List<PaymentMethod> onlineMethods(EventMetadata event) {
     EnabledMethods chosen = enabled.get(event.workspace(), EnabledMethods.NAME).record();
@@ -137,7 +147,7 @@ public final class PaymentMethods {
             event.shard().read(ShardView::behaviourVersion))) {
       return List.of();
     }
-    String currency = event.readOr("", (_, state) -> state.prices().currency());
+    String currency = currencyOf(event);
     return Stream.of(PaymentMethod.values())
         .filter(
             method ->
