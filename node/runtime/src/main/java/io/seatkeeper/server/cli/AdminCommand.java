@@ -7,8 +7,19 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.payment.stripe.StripeKeys;
+import io.seatkeeper.server.payment.stripe.StripeSandboxCheck;
+import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.warmup.WarmUpProgress;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
@@ -41,6 +52,7 @@ import picocli.CommandLine.Spec;
       PlacementCommands.Prefer.class,
       AdminCommand.Drain.class,
       AdminCommand.WarmUp.class,
+      AdminCommand.TestStripe.class,
       UpgradeCommand.class,
       FeatureVersionCommand.class,
       KeysCommand.class,
@@ -221,6 +233,99 @@ public final class AdminCommand implements Runnable {
           WarmUpProgress.startAndAwait(
               (method, path) -> client.send(method, path, null), node.time(), System.out::println);
       return ready ? ExitCode.OK : ExitCode.NOT_VERIFIED;
+    }
+  }
+
+  @Command(
+      name = "test-stripe",
+      mixinStandardHelpOptions = true,
+      description = {
+        "Pays and refunds in your Stripe sandbox with cards and each payment method.",
+        "Needs no node. Exits with 1 if Stripe does not behave as Seatkeeper expects."
+      })
+  static final class TestStripe implements Callable<Integer> {
+    private static final int MAX_WAIT_SECONDS = 3600;
+    private static final String CARD = "card";
+
+    @Spec private @Nullable CommandSpec spec;
+
+    @Option(
+        names = "--keys",
+        required = true,
+        paramLabel = "FILE",
+        description = "A file with the lines 'secret: sk_test_...' and 'publishable: pk_test_...'.")
+    private @Nullable Path keys;
+
+    @Option(
+        names = "--methods",
+        split = ",",
+        paramLabel = "METHOD",
+        description = "Such as ideal,paypal, or only card (default: all that the account has).")
+    private @Nullable List<String> methods;
+
+    @Option(
+        names = "--currency",
+        defaultValue = "EUR",
+        paramLabel = "CODE",
+        description = "For cards, and each method that takes it (default: ${DEFAULT-VALUE}).")
+    private String currency = "";
+
+    @Option(
+        names = "--wait-seconds",
+        paramLabel = "N",
+        description = "Prints each redirect's URL, and waits this long for you to approve it.")
+    private int waitSeconds;
+
+    @Option(
+        names = "--stand-in",
+        paramLabel = "URL",
+        description = "A fake to call instead of Stripe.")
+    private String standIn = "";
+
+    @Override
+    public Integer call() throws InterruptedException {
+      NumberBounds.check("--wait-seconds", waitSeconds, 0, MAX_WAIT_SECONDS);
+      String code = currency.toUpperCase(Locale.ROOT);
+      if (PriceBodies.currencyDecimals(code) < 0) {
+        throw new CommandException(
+            ExitCode.USAGE, "--currency must be an ISO 4217 code, such as EUR.");
+      }
+      List<PaymentMethod> chosen =
+          methods == null
+              ? null
+              : methods.stream()
+                  .filter(name -> !name.equals(CARD))
+                  .distinct()
+                  .map(TestStripe::parse)
+                  .toList();
+      return prepare().run(chosen, code, Duration.ofSeconds(waitSeconds))
+          ? ExitCode.OK
+          : ExitCode.NOT_VERIFIED;
+    }
+
+    private static PaymentMethod parse(String name) {
+      PaymentMethod method = PaymentMethod.fromApiName(name);
+      if (method == null) {
+        throw new CommandException(
+            ExitCode.USAGE,
+            "--methods takes card, " + PaymentMethod.apiNames() + "; not '" + name + "'.");
+      }
+      return method;
+    }
+
+    private StripeSandboxCheck prepare() {
+      try {
+        return new StripeSandboxCheck(
+            StripeSettings.of(StripeKeys.read(Objects.requireNonNull(keys))).withFake(standIn),
+            new Scheduler(TimeSource.SYSTEM),
+            Objects.requireNonNull(spec).commandLine().getOut()::println);
+      } catch (IOException e) {
+        // The argument is not repeated, because it may be a key.
+        throw new CommandException(
+            ExitCode.USAGE, "--keys must name a readable file that contains the keys.", e);
+      } catch (IllegalArgumentException e) {
+        throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+      }
     }
   }
 }

@@ -22,8 +22,62 @@ record FakeConfirmationToken(
 
   private static final Set<String> SEPARATE = Set.of("card", "link", "paypal", "klarna");
 
+  private static final Map<String, FakeStripeCard> TEST_CARDS =
+      Map.of(
+          "pm_card_bypassPending",
+          FakeStripeCard.GOOD,
+          "pm_card_visa_chargeDeclined",
+          FakeStripeCard.DECLINED,
+          "pm_card_threeDSecure2Required",
+          FakeStripeCard.APPROVED);
+
   static FakeConfirmationToken ofCard(FakeStripeCard card) {
     return new FakeConfirmationToken("card", card, List.of("card"), "manual", "");
+  }
+
+  /**
+   * A token of Stripe's test helper; null if the request is invalid. No form has fixed its options.
+   */
+  static @Nullable FakeConfirmationToken ofTestHelper(Map<String, String> form) {
+    String method = form.getOrDefault("payment_method_data[type]", "card");
+    FakeStripeCard card =
+        method.equals("card")
+            ? TEST_CARDS.get(form.getOrDefault("payment_method", ""))
+            : FakeStripeCard.GOOD;
+    List<String> required =
+        switch (method) {
+          case "bancontact", "eps" -> List.of("[name]");
+          case "klarna" -> List.of("[email]", "[address][country]");
+          default -> List.of();
+        };
+    boolean complete =
+        required.stream()
+            .allMatch(field -> form.containsKey("payment_method_data[billing_details]" + field));
+    return card == null || !complete
+        ? null
+        : new FakeConfirmationToken(
+            method, card, List.of(), "", form.getOrDefault("return_url", ""));
+  }
+
+  /** Gives a test helper's token the options of its confirmation. */
+  FakeConfirmationToken usedFor(FakePaymentIntent intent, Map<String, String> form) {
+    return types.isEmpty()
+        ? new FakeConfirmationToken(
+            method,
+            card,
+            typesOf(intent, form),
+            form.getOrDefault("capture_method", intent.captureMethod),
+            returnUrl)
+        : this;
+  }
+
+  private static List<String> typesOf(FakePaymentIntent intent, Map<String, String> form) {
+    List<String> named =
+        form.entrySet().stream()
+            .filter(field -> field.getKey().startsWith("payment_method_types["))
+            .map(Map.Entry::getValue)
+            .toList();
+    return named.isEmpty() ? intent.types : named;
   }
 
   boolean redirects() {
@@ -32,13 +86,8 @@ record FakeConfirmationToken(
 
   /** The error code with which Stripe would reject a confirmation; null for none. */
   @Nullable String mismatch(FakePaymentIntent intent, Map<String, String> form) {
-    List<String> asked =
-        form.entrySet().stream()
-            .filter(field -> field.getKey().startsWith("payment_method_types["))
-            .map(Map.Entry::getValue)
-            .toList();
     boolean same =
-        Set.copyOf(asked.isEmpty() ? intent.types : asked).equals(Set.copyOf(types))
+        Set.copyOf(typesOf(intent, form)).equals(Set.copyOf(types))
             && form.getOrDefault("capture_method", intent.captureMethod).equals(captureMethod);
     if (!same
         || !types.contains(method)

@@ -19,6 +19,7 @@ final class FakePaymentIntent {
   @Nullable FakeConfirmationToken token;
   List<String> types = List.of("card");
   String captureMethod = "manual";
+  String bankUrl = "";
   boolean needsCapture = true;
   boolean declined;
   boolean disputed;
@@ -81,15 +82,17 @@ final class FakePaymentIntent {
     document.put(
         "last_payment_error",
         declined ? Map.of("type", "card_error", "code", "card_declined") : null);
-    document.put(
-        "next_action",
-        isOneOf("requires_action")
-            ? Map.of("type", redirects() ? "redirect_to_url" : "use_stripe_sdk")
-            : null);
+    document.put("next_action", isOneOf("requires_action") ? nextAction() : null);
     document.put("payment_method_types", types);
     document.put("payment_method", token == null || declined ? null : "pm_" + id);
     document.put("metadata", metadata);
     document.put("livemode", live);
     return document;
+  }
+
+  private Map<String, Object> nextAction() {
+    return redirects()
+        ? Map.of("type", "redirect_to_url", "redirect_to_url", Map.of("url", bankUrl))
+        : Map.of("type", "use_stripe_sdk");
   }
 }

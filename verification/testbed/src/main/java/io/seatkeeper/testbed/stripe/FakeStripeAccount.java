@@ -33,6 +33,7 @@ final class FakeStripeAccount {
       CompletableFuture.delayedExecutor(30, TimeUnit.MILLISECONDS, Thread::startVirtualThread);
 
   private final boolean live;
+  private final String url;
   private final Map<String, FakePaymentIntent> payments = new LinkedHashMap<>();
   private final Map<String, FakeConfirmationToken> tokens = new HashMap<>();
   private final Set<String> usedTokens = new HashSet<>();
@@ -40,7 +41,8 @@ final class FakeStripeAccount {
   private int lastId;
   private long minAmount = 1;
 
-  FakeStripeAccount(boolean live) {
+  FakeStripeAccount(boolean live, String url) {
+    this.url = url;
     this.live = live;
     this.events = new FakeStripeEvents(live);
   }
@@ -58,6 +60,13 @@ final class FakeStripeAccount {
     String token = "ctoken_" + ++lastId;
     tokens.put(token, collected);
     return token;
+  }
+
+  FakeStripeResponse createTestToken(Map<String, String> form) {
+    FakeConfirmationToken token = FakeConfirmationToken.ofTestHelper(form);
+    return token == null
+        ? invalidRequest("parameter_missing")
+        : ok(Map.of("id", createToken(token), "object", "confirmation_token"));
   }
 
   synchronized Collection<FakePaymentIntent> payments() {
@@ -124,6 +133,7 @@ final class FakeStripeAccount {
     if (collected == null) {
       return invalidRequest("resource_missing");
     }
+    collected = collected.usedFor(intent, form);
     String mismatch = collected.mismatch(intent, form);
     if (mismatch != null) {
       return invalidRequest(mismatch);
@@ -144,6 +154,7 @@ final class FakeStripeAccount {
     }
     if (card == FakeStripeCard.APPROVED || collected.redirects()) {
       intent.status = "requires_action";
+      intent.bankUrl = url + "/bank.html#" + intent.clientSecret();
       emitIntentEvent("requires_action", intent);
     } else {
       accept(intent);

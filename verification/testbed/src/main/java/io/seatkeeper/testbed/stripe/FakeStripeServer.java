@@ -95,10 +95,10 @@ public final class FakeStripeServer implements AutoCloseable {
   /** Listens on a free port. */
   public FakeStripeServer(String secretKey) throws IOException {
     this.secretKey = secretKey;
-    this.account = new FakeStripeAccount(secretKey.contains("_live_"));
-    this.api = new FakeStripeBrowserApi(account);
     this.server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), BACKLOG);
+    this.account = new FakeStripeAccount(secretKey.contains("_live_"), url());
+    this.api = new FakeStripeBrowserApi(account);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.createContext("/", this::handle);
     server.start();
@@ -387,6 +387,7 @@ public final class FakeStripeServer implements AutoCloseable {
       case "POST intent capture" -> account.capture(id);
       case "POST intent cancel" -> account.cancel(id);
       case "POST /v1/refunds" -> account.refund(form);
+      case "POST /v1/test_helpers/confirmation_tokens" -> account.createTestToken(form);
       case "GET /v1/events" -> account.events().list(form);
       case "GET /v1/refunds" ->
           form.containsKey("payment_intent")
