@@ -267,7 +267,7 @@ export class OfficeEvent extends OfficePart {
         return html`<office-room .desk=${desk} .event=${event} .sale=${sale} .zone=${zone}></office-room>`;
       case 'prices':
         return html`<office-prices .desk=${desk} .event=${event} .zone=${zone} .prices=${prices} .unfolded=${this.about === 'payment'}>
-          <office-ways .desk=${desk} .event=${event}></office-ways></office-prices>`;
+          <office-ways .desk=${desk} .event=${event} .currency=${prices?.currency ?? ''}></office-ways></office-prices>`;
       case 'codes':
         return html`<office-codes .desk=${desk} .event=${event} .zone=${zone} .prices=${prices}></office-codes>`;
       case 'show':

@@ -1,5 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { listed } from './formats.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
@@ -19,6 +20,8 @@ const text = textsOf('money');
 export class OfficeWays extends OfficePart {
   static properties = {
     event: {},
+    currency: {},
+    online: { state: true },
     ways: { state: true },
     offered: { state: true },
     transfers: { state: true },
@@ -33,6 +36,9 @@ export class OfficeWays extends OfficePart {
   constructor() {
     super();
     this.event = '';
+    this.currency = '';
+    /** @type {import('./setup-methods.js').Method[]} */
+    this.online = [];
     /** @type {Ways | null} */
     this.ways = null;
     /** @type {string[]} */
@@ -44,6 +50,10 @@ export class OfficeWays extends OfficePart {
   connectedCallback() {
     super.connectedCallback();
     this.latest(() => this.desk.get(eventPath(this.event, 'payment-ways')), (/** @type {any} */ kept) => this.take(kept));
+    if (this.desk.session.role === 'owner') {
+      // Only a hint depends on it.
+      this.desk.get('/v1/payment-methods').then((/** @type {any} */ { methods }) => (this.online = methods), () => undefined);
+    }
   }
 
   /** @param {{ways: Ways, offered: Offered[]}} kept */
@@ -78,6 +88,7 @@ export class OfficeWays extends OfficePart {
     return html`<form class="card stack work" @submit=${this.save}>
       <h2>${text('ways.title')}</h2><p class="hint">${text('ways.hint')}</p>
       <label class="check"><input id="card" type="checkbox" .checked=${ways.card !== false}> ${text('ways.card')}</label>
+      ${this.renderOnline()}
       <fieldset><label class="check"><input id="transfer" type="checkbox" .checked=${this.transfers}
           @change=${(/** @type {any} */ { target }) => (this.transfers = target.checked)}> ${text('ways.transfer')}</label>
         ${this.transfers ? this.renderTransfer(ways.transfer) : nothing}</fieldset>
@@ -85,6 +96,18 @@ export class OfficeWays extends OfficePart {
           @change=${(/** @type {any} */ { target }) => (this.counts = target.checked)}> ${text('ways.counter')}</label>
         ${this.counts ? this.renderCounter(ways.counter) : nothing}</fieldset>
       <button hidden></button></form>`;
+  }
+
+  /** The methods that come with cards in the event's currency, and those that could. */
+  renderOnline() {
+    const { currency } = this;
+    const possible = this.online.filter(({ currencies }) => currencies.length === 0 || currencies.includes(currency));
+    if (!currency || possible.length === 0) {
+      return nothing;
+    }
+    const [on, off] = [true, false].map((wanted) => listed(possible.filter(({ offered }) => offered === wanted).map(({ name }) => name)));
+    return html`<p class="hint" id="online-methods">${on && text('ways.withCard', { methods: on })} ${off && text('ways.possible', { currency, methods: off })}
+      <a href="#/connections">${text('ways.chooseMethods')}</a></p>`;
   }
 
   /** @param {BankTransfer | undefined} known */

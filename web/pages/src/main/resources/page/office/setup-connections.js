@@ -7,6 +7,7 @@ import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
 import './setup-failed-mails.js';
 import './setup-mail.js';
+import './setup-methods.js';
 import { renderSet, text } from './setup-words.js';
 import { linked } from './text-link.js';
 
@@ -76,7 +77,8 @@ export class SetupConnections extends OfficePart {
     const live = this.desk.session.mode === 'live';
     return html`<div class="stack"><h1>${text('connections')}</h1>
       ${state.real && !live ? html`<p class="notice">${text('realElsewhere')}</p>` : nothing}
-      <div class="columns"><div class="stack">${this.renderAddress(state.address)} ${this.renderCards(state, live)}</div>
+      <div class="columns"><div class="stack">${this.renderAddress(state.address)} ${this.renderCards(state, live)}
+        <setup-methods .desk=${this.desk} .connection=${[state.cards.publishable, this.cardsSaved, state.address.address].join()}></setup-methods></div>
         <setup-mail .desk=${this.desk} .mail=${state.mail}></setup-mail></div>
       ${state.mail.account ? html`<setup-failed-mails .desk=${this.desk}></setup-failed-mails>` : nothing}
       <div class="card line ends"><span class="hint">${text('thenSell')}</span><a class="button go" id="to-events" href="#/">${text('toEvents')} <span aria-hidden="true">→</span></a></div></div>`;

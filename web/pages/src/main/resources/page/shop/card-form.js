@@ -69,7 +69,7 @@ export class CardForm {
    */
   async show(payable, ways = null) {
     const { order, total, currency, link = '' } = payable;
-    const methods = (this.cardsOnly ? [] : ways ?? []).flatMap((way) => way.methods ?? []).filter(({ maxAmount = total }) => total <= maxAmount).map(({ method }) => method);
+    const methods = (this.cardsOnly ? [] : ways ?? []).flatMap((way) => way.methods ?? []).filter(({ minAmount = 0, maxAmount = total }) => minAmount <= total && total <= maxAmount).map(({ method }) => method);
     const shown = [order, ...methods].join();
     if (this.shown === shown) {
       return;

@@ -8,7 +8,7 @@ import java.util.List;
  * @param key the provider's public key for the page
  * @param script the script's URL
  * @param scripts the origins from which it loads more scripts
- * @param frames the origins whose frames it shows
+ * @param frames the origins whose frames and images it shows
  * @param calls the origins to which it sends requests
  */
 public record CardForm(

@@ -126,6 +126,7 @@ public final class PageDocument {
         ? policy
         : policy
                 .replace("script-src", "script-src " + String.join(" ", cards.scripts()))
+                .replace("img-src", "img-src " + String.join(" ", cards.frames()))
                 .replace("connect-src", "connect-src " + String.join(" ", cards.calls()))
             + "; frame-src "
             + String.join(" ", cards.frames());
