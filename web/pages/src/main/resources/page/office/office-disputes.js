@@ -8,7 +8,7 @@ import { textsOf } from './texts.js';
 
 /**
  * @typedef {{dispute: string, event: string, order: string, state: string, reason: string, amount: number, currency: string,
- *   currencyDigits: number, answerBy: string | null}} Dispute
+ *   currencyDigits: number, answerBy: string | null, paymentMethod?: {name: string}}} Dispute
  */
 
 const text = textsOf('sell');
@@ -64,9 +64,10 @@ export class OfficeDisputes extends OfficePart {
   }
 
   /** @param {Dispute} dispute */
-  renderDispute({ event, order, state, reason, amount, currency, currencyDigits, answerBy }) {
+  renderDispute({ event, order, state, reason, amount, currency, currencyDigits, answerBy, paymentMethod }) {
     return html`<tr><td><a href="#/event/${encodeURIComponent(event)}/orders/${encodeURIComponent(order)}"><code>${order}</code></a><br><small>${this.desk.names.evening(event)}</small></td>
-      <td>${answerBy ? when(answerBy, ownZone()) : nothing}</td><td class="number">${money(amount, currency, currencyDigits)}</td>
+      <td>${answerBy ? when(answerBy, ownZone()) : nothing}</td><td class="number">${money(amount, currency, currencyDigits)}
+        ${paymentMethod ? html`<br><small>${paymentMethod.name}</small>` : nothing}</td>
       <td>${pill((STATES[state] ?? STATES.open)())}</td><td>${REASONS[reason]?.() ?? reason.replaceAll('_', ' ')}</td></tr>`;
   }
 }

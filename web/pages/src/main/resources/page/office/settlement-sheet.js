@@ -14,8 +14,8 @@ const text = textsOf('books');
  * @typedef {{sold: number, returned: number, sales: number, fees: number, refunds: number, total: number, tax: number}} Sums
  * @typedef {{
  *   currency: string, currencyDigits: number, sums: Sums, toPay: number, toReturn: number, otherDates: number,
- *   rows: {kind: string, category: string, ticketType: string, paidBy: string, price: number, sums: Sums}[],
- *   taxes: {percent: string, net: number, tax: number, total: number}[], money: {way: string, taken: number, returned: number}[],
+ *   rows: {kind: string, category: string, ticketType: string, paidBy: string, paymentMethod?: {name: string}, price: number, sums: Sums}[],
+ *   taxes: {percent: string, net: number, tax: number, total: number}[], money: {way: string, paymentMethod?: {name: string}, taken: number, returned: number}[],
  *   evenings: {name: string, startsAt?: string, timeZone: string, tickets: number, total: number}[],
  * }} Sheet
  * @typedef {{sheets: Sheet[], tills: import('./till-desk.js').Till[]}} Settlement
@@ -72,14 +72,14 @@ function renderSheet(sheet, ofDays) {
   const rest = /** @type {[string, number][]} */ ([[text('toPay'), sheet.toPay], [text('toReturn'), -sheet.toReturn], [text('otherDates'), sheet.otherDates]]);
   return html`${table(
     [text('category'), text('ticketType'), text('paidBy'), text('price'), text('sold'), text('returned'), text('sales'), text('fees'), text('refunds'), text('total'), text('tax')], 3,
-    sheet.rows.map((row) => [row.kind === 'ticket' ? row.category : text(`kind.${row.kind}`), row.ticketType, (row.paidBy ? text(`way.${row.paidBy}`) : text('way.free')),
+    sheet.rows.map((row) => [row.kind === 'ticket' ? row.category : text(`kind.${row.kind}`), row.ticketType, row.paymentMethod?.name ?? (row.paidBy ? text(`way.${row.paidBy}`) : text('way.free')),
       row.kind === 'ticket' ? price(row.price) : '', ...sums(row.sums)]),
     [text('total'), '', '', '', ...sums(sheet.sums)],
   )}
     ${sheet.currency ? html`<div class="sums">
       ${table([text('rate'), text('net'), text('tax'), text('total')], 1, sheet.taxes.map(({ percent, net, tax, total }) => [`${number(Number(percent))} %`, ...[net, tax, total].map(price)]))}
       ${table([text('money'), text('taken'), text('paidBack'), text('total')], 1, [
-    ...sheet.money.map(({ way, taken, returned }) => [text(`way.${way}`), ...[taken, returned, taken - returned].map(price)]),
+    ...sheet.money.map(({ way, paymentMethod, taken, returned }) => [paymentMethod?.name ?? text(`way.${way}`), ...[taken, returned, taken - returned].map(price)]),
     ...rest.filter(([, amount]) => amount !== 0).map(([name, amount]) => [name, '', '', price(amount)]),
   ], [text('total'), '', '', price(sheet.sums.total)])}</div>` : nothing}
     ${ofDays ? table([text('evening'), text('tickets'), text('total')], 1, sheet.evenings.map((evening) => [eveningName(evening), number(evening.tickets), price(evening.total)])) : nothing}`;

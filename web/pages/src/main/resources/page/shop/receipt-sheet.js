@@ -13,7 +13,7 @@ import { textsOf } from './texts.js';
  *   total: number}} Receipt
  * @typedef {{order: string, event: string, state: string, toPay: number, currency: string, currencyDigits: number, test: boolean,
  *   seller: {name: string, address: string, taxNumber: string, vatNumber: string}, recipient?: Recipient, taxIncluded?: boolean,
- *   taxName?: string, paidBy?: string, receipts: Receipt[]}} Receipts
+ *   taxName?: string, paidBy?: string, paymentMethod?: {name: string}, receipts: Receipt[]}} Receipts
  */
 
 const text = textsOf('receipt');
@@ -102,7 +102,7 @@ export class ReceiptSheet extends LitElement {
       ${receipt.corrects ? html`<p>${text('corrects', { number: receipt.corrects })}</p>` : nothing}
       ${this.renderTable(about, receipt)}
       ${receipt.taxes?.filter(({ reason }) => reason).map((tax) => html`<p class="muted">${this.rate(tax.percent)}: ${tax.reason}</p>`)}
-      ${about.paidBy && !receipt.corrects ? html`<p>${WAYS[about.paidBy]?.() ?? text('paid')}</p>` : nothing}
+      ${about.paidBy && !receipt.corrects ? html`<p>${about.paymentMethod ? text('byMethod', { method: about.paymentMethod.name }) : WAYS[about.paidBy]?.() ?? text('paid')}</p>` : nothing}
       <p><a class="paper" href="${this.paper}?${query}" target="_blank" rel="noopener">${text('print')}</a></p></section>`;
   }
 

@@ -158,6 +158,7 @@ final class AudienceCommands {
             4_320,
             "EUR",
             event.starts().toString(),
+            null,
             null));
   }
 

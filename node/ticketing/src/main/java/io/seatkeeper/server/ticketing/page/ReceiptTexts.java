@@ -100,6 +100,10 @@ public final class ReceiptTexts {
     return text("order.total");
   }
 
+  public String paidWith(String method) {
+    return text("receipt.byMethod").replace("{method}", method);
+  }
+
   public String paidBy(String way) {
     return switch (way) {
       case "card" -> text("receipt.byCard");

@@ -40,7 +40,16 @@ public final class ReceiptBodies {
           @Nullable String paidBy,
       @ApiDoc("The original receipt, then its corrections.") List<Receipt> receipts,
       @ApiDoc("The path of the receipts page, including the order's key.") String link,
-      @ApiDoc("The same link as an absolute URL.") String url) {}
+      @ApiDoc("The same link as an absolute URL.") String url,
+      @Nullable NamedPaymentMethod paymentMethod) {}
+
+  @Json
+  @ResponseSchema(
+      "The online payment method, if it is not a card. Fields such as paidBy and way still say"
+          + " `card`.")
+  public record NamedPaymentMethod(
+      @ApiDoc("The method's key, such as ideal or paypal. More may be added.") String method,
+      @ApiDoc("The display name.") String name) {}
 
   /** The seller's details. Missing fields are empty. */
   @Json

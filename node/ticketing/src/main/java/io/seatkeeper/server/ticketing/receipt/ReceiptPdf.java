@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.receipt;
 import io.seatkeeper.server.ticketing.page.ReceiptTexts;
 import io.seatkeeper.server.ticketing.pdf.PdfDocument;
 import io.seatkeeper.server.ticketing.pdf.PdfTextWriter.Style;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.NamedPaymentMethod;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeat;
@@ -144,7 +145,8 @@ public final class ReceiptPdf {
     }
     String way = order.paidBy();
     if (way != null && receipt.corrects() == null) {
-      flow.writeText(texts.paidBy(way), PLAIN, 1);
+      NamedPaymentMethod method = order.paymentMethod();
+      flow.writeText(method == null ? texts.paidBy(way) : texts.paidWith(method.name()), PLAIN, 1);
     }
   }
 

@@ -43,7 +43,8 @@ class ReceiptPdfTest {
             "cash",
             List.of(receipt),
             "/o/gala",
-            "http://localhost/o/gala");
+            "http://localhost/o/gala",
+            null);
     ReceiptTexts texts = new ReceiptTexts(new PageTexts(), "en");
     return ParsedPdf.of(new ReceiptPdf(texts).print(order, receipt));
   }

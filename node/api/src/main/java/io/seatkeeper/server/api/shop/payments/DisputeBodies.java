@@ -4,6 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.NamedPaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ public final class DisputeBodies {
    * @param state the lower-case name of a state of {@link io.seatkeeper.server.payment.Dispute}
    * @param openedAt ISO 8601 in UTC
    * @param answerBy the organiser's deadline for responding; null if no response is needed
+   * @param method the API name of the payment method; null for cards
    */
   @Json
   public record KeptDispute(
@@ -28,8 +30,9 @@ public final class DisputeBodies {
       long amount,
       String currency,
       String openedAt,
-      @Nullable String answerBy) {
-    static final KeptDispute NONE = new KeptDispute("", "", "", "", "", 0, "", "", null);
+      @Nullable String answerBy,
+      @Nullable String method) {
+    static final KeptDispute NONE = new KeptDispute("", "", "", "", "", 0, "", "", null, null);
 
     boolean isClosed() {
       return state.equals("won") || state.equals("lost");
@@ -53,7 +56,8 @@ public final class DisputeBodies {
       @ApiDoc(
               value = "The deadline for responding; absent if no response is needed.",
               format = "date-time")
-          @Nullable String answerBy) {}
+          @Nullable String answerBy,
+      @Nullable NamedPaymentMethod paymentMethod) {}
 
   @Json
   @ResponseSchema

@@ -5,6 +5,7 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
@@ -12,11 +13,13 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.DisputedPayment;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.Disputes;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.KeptDispute;
@@ -36,14 +39,20 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.ProviderEventHandler.DisputeSink;
+import io.seatkeeper.server.payment.method.OrderPayment;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -144,7 +153,8 @@ public final class DisputeStore implements DisputeSink {
         kept.currency(),
         PriceBodies.currencyDecimals(kept.currency()),
         kept.openedAt(),
-        kept.answerBy());
+        kept.answerBy(),
+        PaymentMethodName.detailOf(Objects.requireNonNullElse(kept.method(), "")));
   }
 
   /** The references of a placement group's orders with a dispute that the organiser has not won. */
@@ -197,7 +207,7 @@ public final class DisputeStore implements DisputeSink {
       return;
     }
     Versioned<KeptDispute> before = documents.get(workspace, dispute.id());
-    KeptDispute now = toStored(order, dispute);
+    KeptDispute now = toStored(order, dispute, methodOf(workspace, order, dispute.payment()));
     boolean late = before.record().isClosed() && !dispute.state().isOver();
     if (!late && !before.record().equals(now)) {
       documents.store(workspace, dispute.id(), before.revision(), now);
@@ -205,7 +215,28 @@ public final class DisputeStore implements DisputeSink {
     }
   }
 
-  private static KeptDispute toStored(OrderName order, Dispute dispute) {
+  /** Null for cards. The order may be one of a deleted event. */
+  private @Nullable String methodOf(String workspace, OrderName name, String payment) {
+    WorkspaceScope scope = WorkspaceScope.of(workspace);
+    List<OrderView> orders = new ArrayList<>();
+    EventMetadata event = events.findOrNull(scope, name.event());
+    if (event != null) {
+      event
+          .shard()
+          .read(view -> Optional.ofNullable(view.order(event.number(), name.reference())))
+          .ifPresent(orders::add);
+    }
+    for (EventArchive.PastEvent past : archive.findDeleted(scope, name.event())) {
+      Optional.ofNullable(past.order(name.reference())).ifPresent(orders::add);
+    }
+    return orders.stream()
+        .flatMap(order -> Stream.ofNullable(OrderPayment.methodOf(order, payment)))
+        .map(PaymentMethod::apiName)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static KeptDispute toStored(OrderName order, Dispute dispute, @Nullable String method) {
     Long answerBy = dispute.answerByMillis();
     return new KeptDispute(
         order.event(),
@@ -216,7 +247,8 @@ public final class DisputeStore implements DisputeSink {
         dispute.amount(),
         dispute.currency(),
         Instant.ofEpochMilli(dispute.openedMillis()).toString(),
-        answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString());
+        answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString(),
+        method);
   }
 
   static String stateName(Dispute.State state) {

@@ -92,6 +92,7 @@ public final class ReceiptService {
                 event.key(),
                 order.reference(),
                 shown.keys().orderKey(order.group(), order.reference())));
+    String method = PaymentMethodName.of(order);
     return new Receipts(
         order.reference(),
         event.key(),
@@ -105,10 +106,11 @@ public final class ReceiptService {
         findRecipient(shown.workspace(), order),
         orderTaxes == null ? null : orderTaxes.included(),
         orderTaxes == null ? null : orderTaxes.name(),
-        receipts.isEmpty() ? null : PaymentMethodName.of(order),
+        receipts.isEmpty() ? null : PaymentMethodName.wayOf(method),
         receipts,
         link,
-        origin + link);
+        origin + link,
+        receipts.isEmpty() ? null : PaymentMethodName.detailOf(method));
   }
 
   private @Nullable Recipient findRecipient(String workspace, OrderView order) {

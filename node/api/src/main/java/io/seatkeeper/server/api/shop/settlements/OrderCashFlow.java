@@ -87,7 +87,9 @@ final class OrderCashFlow {
       return transaction.way().apiName();
     }
     String came =
-        payment.equals(order.payment()) ? paidBy : PaymentMethodName.ofOnlinePayment(payment);
+        payment.equals(order.payment())
+            ? paidBy
+            : PaymentMethodName.ofOnlinePayment(order, payment);
     // No till has counted it, so it is not to stand with their money.
     return came.equals("cash") || came.equals("terminal") ? "shop" : came;
   }

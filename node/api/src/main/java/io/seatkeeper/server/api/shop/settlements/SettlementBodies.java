@@ -5,6 +5,7 @@ import io.seatkeeper.server.api.shop.payments.TillRequests.Till;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.NamedPaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -86,7 +87,8 @@ public final class SettlementBodies {
       @ApiDoc("The ticket type's display name.") String ticketType,
       @ApiDoc(WAY) String paidBy,
       @ApiDoc("The price of one ticket.") long price,
-      BooksSums sums) {}
+      BooksSums sums,
+      @Nullable NamedPaymentMethod paymentMethod) {}
 
   /** The columns of a settlement. */
   @Json
@@ -123,7 +125,8 @@ public final class SettlementBodies {
       @FieldLimits(allowed = {"cash", "terminal", "card", "transfer", "counter", "shop"})
           String way,
       long taken,
-      long returned) {}
+      long returned,
+      @Nullable NamedPaymentMethod paymentMethod) {}
 
   @Json
   @ResponseSchema(schemaName = "SettlementEvening")

@@ -4,6 +4,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
+import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders.Account;
 import io.seatkeeper.server.api.shop.receipts.ReceiptEventDetails;
 import io.seatkeeper.server.api.shop.settlements.OrderCashFlow.Movement;
@@ -35,18 +36,20 @@ final class SettlementTotals {
   private static final List<String> METHODS =
       List.of("cash", "terminal", "card", "transfer", "counter", "shop", "");
 
+  private static final Comparator<String> METHOD_ORDER =
+      Comparator.comparingInt((String method) -> METHODS.indexOf(PaymentMethodName.wayOf(method)))
+          .thenComparing(method -> METHODS.contains(method) ? "" : method);
   private static final Comparator<RowKey> ROW_ORDER =
       Comparator.comparingInt((RowKey key) -> KINDS.indexOf(key.kind))
           .thenComparing(RowKey::category)
           .thenComparing(Comparator.comparingLong(RowKey::price).reversed())
           .thenComparing(RowKey::ticketType)
-          .thenComparingInt(key -> METHODS.indexOf(key.paidBy));
+          .thenComparing(RowKey::paidBy, METHOD_ORDER);
 
   private final String currency;
   private final Map<RowKey, BooksSums> rows = new TreeMap<>(ROW_ORDER);
   private final Map<BigDecimal, BooksSums> taxes = new TreeMap<>(Comparator.reverseOrder());
-  private final Map<String, BooksMoney> money =
-      new TreeMap<>(Comparator.comparingInt(METHODS::indexOf));
+  private final Map<String, BooksMoney> money = new TreeMap<>(METHOD_ORDER);
   private final Map<ReceiptEventDetails, BooksSums> byEvent = new HashMap<>();
   private final List<BooksEvening> eventsOfSheets = new ArrayList<>();
   private long toPay;
@@ -148,7 +151,11 @@ final class SettlementTotals {
     for (Movement move : moves) {
       if (move.amount() != 0) {
         addMoney(
-            new BooksMoney(move.method(), Math.max(0, move.amount()), Math.max(0, -move.amount())));
+            new BooksMoney(
+                PaymentMethodName.wayOf(move.method()),
+                Math.max(0, move.amount()),
+                Math.max(0, -move.amount()),
+                PaymentMethodName.detailOf(move.method())));
       }
       sum += move.amount();
     }
@@ -157,18 +164,26 @@ final class SettlementTotals {
 
   private void addMoney(BooksMoney more) {
     money.merge(
-        more.way(),
+        PaymentMethodName.join(more.way(), more.paymentMethod()),
         more,
         (one, other) ->
             new BooksMoney(
-                one.way(), one.taken() + other.taken(), one.returned() + other.returned()));
+                one.way(),
+                one.taken() + other.taken(),
+                one.returned() + other.returned(),
+                one.paymentMethod()));
   }
 
   /** Adds the totals of one cell. */
   void addSheet(BooksSheet sheet) {
     for (BooksRow row : sheet.rows()) {
       rows.merge(
-          new RowKey(row.kind(), row.category(), row.ticketType(), row.paidBy(), row.price()),
+          new RowKey(
+              row.kind(),
+              row.category(),
+              row.ticketType(),
+              PaymentMethodName.join(row.paidBy(), row.paymentMethod()),
+              row.price()),
           row.sums(),
           BooksSums::plus);
     }
@@ -217,7 +232,14 @@ final class SettlementTotals {
   }
 
   private static BooksRow toRow(RowKey key, BooksSums sums) {
-    return new BooksRow(key.kind, key.category, key.ticketType, key.paidBy, key.price, sums);
+    return new BooksRow(
+        key.kind,
+        key.category,
+        key.ticketType,
+        PaymentMethodName.wayOf(key.paidBy),
+        key.price,
+        sums,
+        PaymentMethodName.detailOf(key.paidBy));
   }
 
   private static BooksTax toTaxRow(BigDecimal percent, BooksSums sums) {

@@ -10,11 +10,13 @@ import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksSheet;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksSums;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.BooksTax;
 import io.seatkeeper.server.ticketing.page.SettlementTexts;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.NamedPaymentMethod;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Writes a settlement to one worksheet, with its tables in the same order as on its page. */
 final class SettlementWorkbook {
@@ -105,7 +107,7 @@ final class SettlementWorkbook {
       table
           .cell(tickets ? row.category() : texts.text("kind." + row.kind()))
           .cell(row.ticketType())
-          .cell(texts.text("way." + (row.paidBy().isEmpty() ? "free" : row.paidBy())));
+          .cell(methodLabel(row.paidBy(), row.paymentMethod()));
       writeSums(
           tickets ? table.amountCell(row.price(), sheet.currencyDigits()) : table.cell(""),
           row.sums(),
@@ -136,7 +138,7 @@ final class SettlementWorkbook {
   private void writePayments(BooksSheet sheet) {
     table.endRow().boldRow(texts.texts("money", "taken", "paidBack", "total"));
     for (BooksMoney money : sheet.money()) {
-      table.cell(texts.text("way." + money.way()));
+      table.cell(methodLabel(money.way(), money.paymentMethod()));
       endRowWithAmounts(
           sheet.currencyDigits(),
           money.taken(),
@@ -180,5 +182,9 @@ final class SettlementWorkbook {
       table.amountCell(amount, digits);
     }
     table.endRow();
+  }
+
+  private String methodLabel(String way, @Nullable NamedPaymentMethod method) {
+    return method == null ? texts.text("way." + (way.isEmpty() ? "free" : way)) : method.name();
   }
 }
