@@ -3,7 +3,8 @@
 /** @typedef {import('./seat-words.js').Line & {ticketType: string, ticketTypeName: string, category: string, price: number, fee: number, total: number}} Line */
 /**
  * @typedef {{order: string, state: string, event: string, lines: Line[], total: number, currency: string, currencyDigits: number, refundDue: number,
- *   corrected?: {times: number, kept: number, owed: number}, eventName?: string, refunded?: number, payment?: string, awaited?: {way: string, until: string}}} Order
+ *   corrected?: {times: number, kept: number, owed: number}, eventName?: string, refunded?: number, payment?: string, awaited?: {way: string, until: string},
+ *   paymentMethod?: {name: string}}} Order
  */
 /** @typedef {{label: string, category: string, quantity: number}} Place */
 /** @typedef {{label: string, quantity: number, ticketType?: string, price?: number}} Taken */

@@ -1,6 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
+import { RefundWatch, manualRefundText } from './refund-status.js';
 import './seatkeeper-map.js';
 import { balance, newPlaces } from './correction-money.js';
 import { groupBy } from './group-by.js';
@@ -12,7 +13,7 @@ import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money } from './office-words.js';
 import { changeOrder, correctionMessage } from './order-refund.js';
-import { holderOf, kindOf, refundsByProvider, returnQueues } from './order-state.js';
+import { holderOf, kindOf, returnQueues } from './order-state.js';
 import { PriceList } from './price-list.js';
 import { chosenName, linesName, ticketCount } from './seat-words.js';
 import { textsOf } from './texts.js';
@@ -63,6 +64,7 @@ export class OfficeCorrection extends OfficePart {
     this.deleted = false;
     this.queues = returnQueues([]);
     this.refundNow = true;
+    this.refund = new RefundWatch(this, () => this.order);
     this.once = new WishOnce();
     /** @type {Map<string, number>} how many tickets of each kind go back */
     this.returned = new Map();
@@ -130,8 +132,10 @@ export class OfficeCorrection extends OfficePart {
     const { taken, cost } = prices ? newPlaces(places, returned, prices, (old, category, price) => this.pricing === 'before' || order.total === 0
       || (this.pricing === 'kept' && old.event === this.where && old.category === category && old.price + old.fee !== price)) : { taken: [], cost: 0 };
     const [kept, allowance] = [this.typed('#kept'), this.typed('#allowance')];
-    const back = balance(order, returned, cost, kept, allowance);
-    const refundable = back > 0 && refundsByProvider(order);
+    const { status } = this.refund;
+    const refundDue = status ? status.refundDue - (status.underWay ?? 0) : order.refundDue;
+    const back = balance({ ...order, refundDue }, returned, cost, kept, allowance);
+    const refundable = back > 0 && Boolean(status?.automatic);
     return { returned, taken, kept, allowance, back, refundable, refunds: refundable && this.refundNow };
   }
 
@@ -148,8 +152,9 @@ export class OfficeCorrection extends OfficePart {
     };
     await this.attempt(async () => {
       const before = { ...this.order, event: this.event };
-      const { order, reason } = await this.once.ask(body, (/** @type {string} */ key) => changeOrder(this.desk, before, { step: 'corrections', body, refunds, key }));
-      this.say(`${correctionMessage(before, order)} ${reason}`.trim(), order.refundDue > 0 || order.corrected?.owed ? 'warn' : 'good');
+      const { order, reason, underWay } = await this.once.ask(body, (/** @type {string} */ key) => changeOrder(this.desk, before, { step: 'corrections', body, refunds, key }));
+      const message = underWay ? text('changed', { order: order.order }) : correctionMessage(before, order);
+      this.say(`${message} ${reason}`.trim(), (order.refundDue > 0 && !underWay) || order.corrected?.owed ? 'warn' : 'good');
       this.tell('attention-changed', null);
       this.tell('corrected', order);
     });
@@ -173,7 +178,8 @@ export class OfficeCorrection extends OfficePart {
     const { order, wish } = this;
     const price = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
     const clear = Number.isFinite(wish.kept) && Number.isFinite(wish.allowance);
-    const nothingYet = (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
+    const { status } = this.refund;
+    const nothingYet = !status || (wish.returned.length === 0 && wish.taken.length === 0 && !(wish.allowance > 0)) || (this.moving && wish.taken.length === 0);
     return html`<form class="stack" id="correction" @submit=${this.change} @input=${() => this.requestUpdate()}>
       <h2 tabindex="-1">${text('changeTitle')}: ${this.desk.names.evening(this.event, order.eventName)}</h2>
       ${this.deleted ? html`<p class="notice">${text('restoreFirst')}</p>` : this.renderPlaces(price)}
@@ -181,9 +187,9 @@ export class OfficeCorrection extends OfficePart {
         ${this.deleted ? nothing : html`<label>${text('keptFee')} <input id="kept" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label>`}
         <label>${text('allowance')} <input id="allowance" inputmode="decimal" autocomplete="off" placeholder=${majorText(0, order.currencyDigits)}></label></div>`}
       ${nothingYet || !wish.refundable ? nothing : html`<label class="check"><input id="refund-now" type="checkbox" .checked=${this.refundNow}
-        @change=${() => (this.refundNow = !this.refundNow)}> ${text('refundNow')}</label>`}
+        @change=${() => (this.refundNow = !this.refundNow)}> ${order.paymentMethod ? text('refundNowThrough', { method: order.paymentMethod.name }) : text('refundNow')}</label>`}
       ${nothingYet ? nothing : html`<p class="notice ${wish.back < 0 || !clear ? 'warn' : ''}" id="outcome" role="status">${
-        order.awaited ? text('thenToPay', { amount: price(order.total - wish.back) }) : clear ? outcome(wish, price) : text('amountUnclear')}</p>`}
+        order.awaited ? text('thenToPay', { amount: price(order.total - wish.back) }) : clear ? outcome(wish, price, manualRefundText(order, status)) : text('amountUnclear')}</p>`}
       <div class="line"><button class="go" id="correct" ?disabled=${this.busy || nothingYet || !clear}>${
         wish.refunds && !nothingYet ? text('changeAndRefund', { amount: price(wish.back) }) : text('changeNow')}</button>
         <button type="button" class="plain" ?disabled=${this.busy} @click=${() => this.tell('corrected', null)}>${text('leaveIt')}</button></div></form>`;
@@ -257,13 +263,14 @@ function firstTickets(lines, count) {
 /**
  * @param {{back: number, kept: number, refundable: boolean, refunds: boolean}} wish
  * @param {(amount: number) => string} price
+ * @param {string} manual the advice if the provider cannot refund
  */
-function outcome({ back, kept, refundable, refunds }, price) {
+function outcome({ back, kept, refundable, refunds }, price, manual) {
   const amount = price(Math.abs(back));
   return [
     refunds ? text('goesBack', { amount }) : back > 0 ? text('becomesDue', { amount }) : back < 0 ? text('isOwed', { amount }) : text('evenMoney'),
     kept > 0 && text('isKept', { amount: price(kept) }),
-    back > 0 && !refundable && text('refundYourself'),
+    back > 0 && !refundable && manual,
   ].filter(Boolean).join(' ');
 }
 

@@ -5,9 +5,10 @@ import './office-extension.js';
 import { OfficePart } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
-import { isHouseMoney, minorUnits } from './office-words.js';
+import { minorUnits } from './office-words.js';
 import { paymentName } from './order-payment.js';
 import { pricesOf } from './order-state.js';
+import { manualRefundText } from './refund-status.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
@@ -16,10 +17,11 @@ const text = textsOf('orders');
 
 /** Settles the money that is outstanding on an order, in either direction. Fires `settled` with the order. */
 export class OfficeOrderBalance extends OfficePart {
-  static properties = { order: { attribute: false }, event: {}, zone: {} };
+  static properties = { order: { attribute: false }, refund: { attribute: false }, event: {}, zone: {} };
 
   static styles = [office, css`
     .card { box-shadow: 0 0 0 1px var(--warn); }
+    .card:has(> #under-way:only-child) { box-shadow: 0 0 0 1px var(--line); }
     h3 { margin: 0; font-size: 16px; }
     summary { padding: 6px 0; font-size: 14px; cursor: pointer; }
     form { max-width: 780px; margin-top: 6px; }
@@ -29,6 +31,8 @@ export class OfficeOrderBalance extends OfficePart {
     super();
     /** @type {Order} */
     this.order = /** @type {any} */ (null);
+    /** @type {import('./refund-status.js').RefundStatus | null} */
+    this.refund = null;
     this.event = '';
     this.zone = '';
   }
@@ -41,7 +45,13 @@ export class OfficeOrderBalance extends OfficePart {
   submit(step, body, message) {
     const { order } = this.order;
     return this.attempt(async () => {
-      const changed = await this.desk.post(eventPath(this.event, 'orders', order, step), body);
+      const changed = await this.desk.post(eventPath(this.event, 'orders', order, step), body)
+        .catch((/** @type {any} */ error) => (error.code === 'REFUND_UNDER_WAY' ? null : Promise.reject(error)));
+      if (!changed) {
+        this.say(text('refundUnderWay'));
+        this.tell('settled', { ...this.order });
+        return;
+      }
       this.renderRoot.querySelectorAll('form').forEach((form) => form.reset());
       this.say(changed.refundDue > 0 ? text('stillDue', { order }) : message, changed.refundDue > 0 ? 'warn' : 'good');
       this.tell('attention-changed', null);
@@ -59,11 +69,12 @@ export class OfficeOrderBalance extends OfficePart {
     submit.preventDefault();
     const { order, paymentsDue, currencyDigits } = this.order;
     const { payment, amount: due } = paymentsDue.find((each) => each.payment === this.typed('#refund-payment')) ?? paymentsDue[0];
-    const amount = this.typed('#refund-amount') === '' ? due : minorUnits(this.typed('#refund-amount'), currencyDigits);
-    if (amount > 0 && amount <= due) {
+    const most = Math.min(due, this.order.refundDue - (this.refund?.underWay ?? 0));
+    const amount = this.typed('#refund-amount') === '' ? most : minorUnits(this.typed('#refund-amount'), currencyDigits);
+    if (amount > 0 && amount <= most) {
       this.submit('refunds', { refund: this.typed('#refund-reference'), ...(amount < due || paymentsDue.length > 1 ? { payment, amount } : {}) }, text('noted', { order }));
     } else {
-      this.say(text('amountUpTo', { amount: pricesOf(this.order)(due) }), 'warn');
+      this.say(text('amountUpTo', { amount: pricesOf(this.order)(most) }), 'warn');
     }
   }
 
@@ -77,7 +88,7 @@ export class OfficeOrderBalance extends OfficePart {
   render() {
     const { awaited, refundDue, corrected } = this.order;
     return html`<section class="card stack tight">${awaited ? this.renderReservation() : nothing}
-      ${refundDue > 0 ? this.renderRefundDue() : nothing} ${corrected?.owed ? this.renderOwed(corrected.owed) : nothing}</section>`;
+      ${refundDue > 0 ? this.renderRefund() : nothing} ${corrected?.owed ? this.renderOwed(corrected.owed) : nothing}</section>`;
   }
 
   /** A changed reservation needs the amount received, which the list of payments asks for. */
@@ -90,10 +101,24 @@ export class OfficeOrderBalance extends OfficePart {
         @extended=${(/** @type {CustomEvent} */ { detail }) => this.tell('settled', detail)}></office-extension>`;
   }
 
-  renderRefundDue() {
-    const { order, refundDue, paymentsDue, failedRefunds, corrected } = this.order;
-    // After an exchange, the provider may also have taken the difference.
-    const byProvider = !failedRefunds && paymentsDue.some(({ payment }) => (corrected || payment === this.order.payment) && !isHouseMoney({ order, payment }));
+  renderRefund() {
+    if (!this.refund) {
+      return html`<p class="hint">${text('moment')}</p>`;
+    }
+    const { refundDue, underWay, automatic } = this.refund;
+    const left = refundDue - (underWay ?? 0);
+    return html`${underWay ? html`<div id="under-way"><h3>${text('refundUnderWay')}</h3>
+        <p>${text('refundUnderWayMeans', { amount: pricesOf(this.order)(underWay) })}</p></div>` : nothing}
+      ${underWay === undefined ? html`<p class="notice warn">${text('refundUnknown')}</p>` : nothing}
+      ${left > 0 ? this.renderRefundDue(left, automatic) : nothing}`;
+  }
+
+  /**
+   * @param {number} refundDue without what is under way
+   * @param {boolean} byProvider
+   */
+  renderRefundDue(refundDue, byProvider) {
+    const { order, paymentsDue, failedRefunds } = this.order;
     const form = html`<form class="line" @submit=${this.recordRefund}>
       <label class="grow">${text('refundReference')} <small>${text('returnedHint')}</small><input id="refund-reference" required maxlength="128" autocomplete="off"></label>
       ${paymentsDue.length > 1 ? html`<label class="low">${text('payment')} <select id="refund-payment">
@@ -101,7 +126,7 @@ export class OfficeOrderBalance extends OfficePart {
       <label>${text('amount')} <small>${text('amountHint')}</small><input id="refund-amount" inputmode="decimal" autocomplete="off" size="8"></label>
       <button class="plain low" ?disabled=${this.busy}>${text('note')}</button> ${this.renderCounterLink()}</form>`;
     return html`<div class="line ends"><div><h3>${text('toReturn', { money: pricesOf(this.order)(refundDue) })}</h3>
-          ${failedRefunds ? html`<p id="came-back">${text('cameBackMeans')}</p>` : html`<p>${byProvider ? text('notRefundedYet') : text('refundYourself')}</p>`}</div>
+          ${failedRefunds ? html`<p id="came-back">${text('cameBackMeans')}</p>` : html`<p>${byProvider ? text('notRefundedYet') : manualRefundText(this.order, this.refund)}</p>`}</div>
         ${byProvider ? html`<button class="go" id="refund" ?disabled=${this.busy} @click=${() => this.submit('refund', {}, text('refunded', { order }))}>${text('returnMoney')}</button>` : nothing}</div>
       ${byProvider ? html`<details><summary id="refunded-otherwise">${text('returned')}</summary>${form}</details>` : form}`;
   }

@@ -81,7 +81,8 @@ export class OfficeOrderTimeline extends OfficePart {
       const { items, next = null } = await this.desk.get(`${eventPath(log.event, 'audit')}?${query}`)
         .catch((/** @type {any} */ error) => (error.status === 404 ? { items: [] } : Promise.reject(error)));
       log.records.push(...items.map((item) => ({ ...item, event: log.event })));
-      log.next = items.some(({ what }) => what === 'order-open') ? null : next;
+      // A payment attempt leaves later records of the open order.
+      log.next = items.some(({ what, at }) => what === 'order-open' && Date.parse(at) <= Date.parse(this.order.openedAt)) ? null : next;
     }
     return log;
   }

@@ -13,8 +13,9 @@ import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { paymentStyle, renderPayment } from './order-payment.js';
 import { cancelOrder } from './order-refund.js';
-import { allTickets, hasTickets, orderBadge, pricesOf, refundsByProvider } from './order-state.js';
+import { allTickets, hasTickets, orderBadge, pricesOf } from './order-state.js';
 import { eveningOf } from './order-table.js';
+import { RefundWatch, manualRefundText } from './refund-status.js';
 import { linesName } from './seat-words.js';
 import { textsOf } from './texts.js';
 import { printTickets } from './till-printer.js';
@@ -80,6 +81,7 @@ export class OfficeOrder extends OfficePart {
     /** During a correction, the kind of ticket that it starts with, or empty. @type {string | null} */
     this.returning = null;
     this.mailPolls = 0;
+    this.refund = new RefundWatch(this, () => (this.past || !this.order ? null : { ...this.order, event: this.event }), () => this.load());
   }
 
   connectedCallback() {
@@ -102,6 +104,7 @@ export class OfficeOrder extends OfficePart {
   load(changed) {
     if (changed) {
       this.order = changed;
+      this.refund.refresh();
       this.mailPolls = MAIL_POLLS_AFTER_CHANGE;
     }
     return this.latest(() => this.read(changed), (/** @type {object} */ found) => Object.assign(this, found));
@@ -172,7 +175,7 @@ export class OfficeOrder extends OfficePart {
     const changeable = this.editable && (hasTickets(order) || Boolean(order.awaited));
     const correcting = changeable && this.returning !== null;
     return html`<div class="stack" id="order">
-      <div class="line ends"><div class="line title"><h2>${text('order')} ${order.order}</h2>${pill(orderBadge(order))}</div>
+      <div class="line ends"><div class="line title"><h2>${text('order')} ${order.order}</h2>${pill(orderBadge(order, this.refund.status?.underWay))}</div>
         ${correcting ? nothing : this.renderActions(order, changeable)}</div>
       ${correcting ? html`<office-correction class="card" .desk=${this.desk} .event=${this.event} .order=${order} .preselected=${this.returning}
         .deleted=${this.deleted} @corrected=${this.corrected}></office-correction>` : this.renderParts(order, changeable)}</div>
@@ -187,7 +190,7 @@ export class OfficeOrder extends OfficePart {
     const { desk, event, zone, buyer, tickets } = this;
     const outstanding = order.awaited || order.refundDue > 0 || order.corrected?.owed;
     return html`${this.editable && outstanding ? html`<office-order-balance .desk=${desk} .event=${event} .zone=${zone} .order=${order}
-        @settled=${(/** @type {CustomEvent<Order>} */ { detail }) => this.load(detail)}></office-order-balance>` : nothing}
+        .refund=${this.refund.status} @settled=${(/** @type {CustomEvent<Order>} */ { detail }) => this.load(detail)}></office-order-balance>` : nothing}
       <div class="stack parts">
         ${buyer ? html`<office-buyer .desk=${desk} .zone=${zone} .order=${order} .buyer=${buyer} .deleted=${this.deleted} @buyer-changed=${() => this.load()}></office-buyer>` : nothing}
         <div class="stack">
@@ -211,19 +214,20 @@ export class OfficeOrder extends OfficePart {
         <a href=${order.link} target="_blank" rel="noopener">${text('buyersPage')}</a>
         ${order.payment ? html`<a id="receipt" href=${order.link.replace('?', '/receipt?')} target="_blank" rel="noopener">${text('receipt')}</a>` : nothing}
         ${cancellable || erasable ? html`<hr>` : nothing}
-        ${cancellable ? html`<button class="danger" id="cancel" ?disabled=${this.busy} @click=${() => this.openDialog('#cancellation')}>${text('cancel')}…</button>` : nothing}
+        ${cancellable ? html`<button class="danger" id="cancel" ?disabled=${this.busy || !this.refund.status} @click=${() => this.openDialog('#cancellation')}>${text('cancel')}…</button>` : nothing}
         ${erasable ? html`<button class="danger" id="forget" ?disabled=${this.busy} @click=${() => this.openDialog('#erasure')}>${text('buyerForget')}…</button>` : nothing}`) : nothing}</div>`;
   }
 
   /** @param {Order} order */
   renderCancellation(order) {
     const { total, refundDue, corrected } = order;
-    const refund = order.state === 'captured' ? total + refundDue - (corrected?.owed ?? 0) - (corrected?.kept ?? 0) : 0;
+    const { status } = this.refund;
+    const refund = order.state === 'captured' ? total + refundDue - (status?.underWay ?? 0) - (corrected?.owed ?? 0) - (corrected?.kept ?? 0) : 0;
     const amount = pricesOf(order)(refund);
-    const automatic = refund > 0 && refundsByProvider(order);
+    const automatic = refund > 0 && status?.automatic;
     return html`<dialog id="cancellation" aria-labelledby="cancelling"><form method="dialog" class="stack"><h2 id="cancelling">${text('cancelSure')}</h2>
       <p><b>${this.desk.names.evening(eveningOf(order))}</b><br>${linesName(order.lines)}</p>
-      <p>${text('cancelMeans')} ${automatic ? text('goesBack', { amount }) : refund > 0 ? `${text('becomesDue', { amount })} ${text('refundYourself')}` : ''}</p>
+      <p>${text('cancelMeans')} ${automatic ? text('goesBack', { amount }) : refund > 0 ? `${text('becomesDue', { amount })} ${manualRefundText(order, status)}` : ''}</p>
       <div class="stack tight">${automatic ? html`<button class="stop" id="cancel-refund" @click=${() => this.cancel(true)}>${text('cancelRefund')}</button>` : nothing}
         <button class=${automatic ? 'plain' : 'stop'} id="cancel-only" @click=${() => this.cancel(false)}>${automatic ? text('cancelRefundLater') : text('cancel')}</button>
         <button class="plain" autofocus>${text('keep')}</button></div></form></dialog>`;

@@ -4,12 +4,15 @@ import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { ownZone } from './office-time.js';
 import { orderTable, tableStyle } from './order-table.js';
+import { readRefundStatus, refundKey } from './refund-status.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('sell');
 
 const EVERY_MILLIS = 10_000;
 const PAGE = 1000;
+/** Each is a call to the payment provider. */
+const STATUSES_PER_ROUND = 20;
 
 /** Every order of the workspace whose money has to be returned. */
 export class OfficeRefunds extends OfficePart {
@@ -20,6 +23,8 @@ export class OfficeRefunds extends OfficePart {
   constructor() {
     super();
     this.orders = null;
+    /** The pending amounts, by `refundKey`. */
+    this.underWay = new Map();
     this.pages = 1;
     this.more = false;
     this.failure = '';
@@ -27,7 +32,7 @@ export class OfficeRefunds extends OfficePart {
 
   connectedCallback() {
     super.connectedCallback();
-    this.repeat(EVERY_MILLIS, () => this.load());
+    this.repeat(EVERY_MILLIS, () => this.load().then(() => this.loadStatuses()));
   }
 
   async load() {
@@ -44,13 +49,22 @@ export class OfficeRefunds extends OfficePart {
     }
   }
 
+  /** Refunds of cards are rarely pending, so only other methods are looked up. */
+  async loadStatuses() {
+    const unknown = this.orders.filter((order) => order.paymentMethod && !this.underWay.has(refundKey(order)));
+    for (const order of unknown.slice(0, STATUSES_PER_ROUND)) {
+      this.underWay.set(refundKey(order), (await readRefundStatus(this.desk, order)).underWay);
+      this.requestUpdate();
+    }
+  }
+
   loadMore() {
     this.pages++;
     return this.load();
   }
 
   render() {
-    const { orders } = this;
+    const orders = this.orders?.map((order) => ({ ...order, underWay: this.underWay.get(refundKey(order)) })) ?? null;
     return html`<div class="stack"><div><h1>${text('refunds.title')}</h1>
         <p class="hint">${text('refunds.hint', { zone: ownZone() })}</p></div>
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}

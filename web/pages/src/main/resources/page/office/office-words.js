@@ -51,11 +51,6 @@ export function orderWords(state, total = 1) {
   return { word: state in ORDER ? ofOrders(`state.${state}`) : state, sign, tone };
 }
 
-/** Whether the house took an order's money itself: no provider can return it. */
-export function isHouseMoney({ order, payment }) {
-  return /^(transfer|counter|cash|terminal)\//.test(payment) && payment.endsWith(`/${order}`);
-}
-
 export const ORDER_STATES = Object.keys(ORDER);
 
 export function number(value) {

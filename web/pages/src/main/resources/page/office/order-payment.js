@@ -27,11 +27,13 @@ export const paymentStyle = css`
  * @param {string} zone
  */
 export function renderPayment(order, zone) {
-  const { buyer, reference, code, saved } = order;
+  const { buyer, reference, code, saved, paymentMethod } = order;
   return html`<section class="card stack tight"><h3>${text('payment')}</h3>
     ${order.currency ? renderAmounts(order) : html`<p>${books('way.free')}</p>`}
     <dl class="references"><dt>${text('opened')}</dt><dd>${when(order.openedAt, zone)}</dd>
       ${order.payment ? html`<dt>${text('payment')}</dt><dd>${paymentName(order.payment)}</dd>` : nothing}
+      ${order.payment && paymentMethod ? html`<dt>${books('paidBy')}</dt><dd id="method">${paymentMethod.name}</dd>` : nothing}
+      ${paymentMethod?.refundableUntil && order.state !== 'refunded' ? html`<dt>${text('refundableUntil')}</dt><dd>${when(paymentMethod.refundableUntil, zone)}</dd>` : nothing}
       ${code ? html`<dt>${text('code')}</dt><dd id="code"><code>${code}</code>${saved ? ` · ${text('savedBy', { amount: pricesOf(order)(saved) })}` : ''}</dd>` : nothing}
       ${reference ? html`<dt>${text('shopReference')}</dt><dd id="shop-reference"><code>${reference}</code></dd>` : nothing}
       ${buyer && !buyer.startsWith('token:') ? html`<dt>${text('buyer')}</dt><dd><code>${buyer}</code></dd>` : nothing}

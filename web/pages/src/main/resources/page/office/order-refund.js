@@ -1,6 +1,7 @@
 // @ts-check
 import { eventPath } from './office-desk.js';
-import { pricesOf, refundsByProvider } from './order-state.js';
+import { pricesOf } from './order-state.js';
+import { manualRefundText, readRefundStatus } from './refund-status.js';
 import { textsOf } from './texts.js';
 
 /** Changes of an order that the node follows with a refund, so that closing the tab cannot separate the two. */
@@ -13,17 +14,18 @@ const REFUND_MILLIS = 60_000;
 /** @typedef {import('./order-state.js').Order} Order */
 
 /**
- * Returns the changed order, and the reason if a refund is still due.
+ * Returns the changed order, and the reason if a refund is still due. One that is `underWay` needs nothing from staff.
  * @param {import('./office-desk.js').OfficeDesk} desk
  * @param {{event: string, order: string}} before
  * @param {{step: string, body: object, refunds: boolean, key?: string}} request
- * @returns {Promise<{order: Order, reason: string}>}
+ * @returns {Promise<{order: Order, reason: string, underWay?: boolean}>}
  */
 export async function changeOrder(desk, before, { step, body, refunds, key }) {
   const path = eventPath(before.event, 'orders', before.order);
   const order = await desk.ask('POST', `${path}/${step}`, body, key, { patienceMillis: REFUND_MILLIS });
   if (!refunds || order.refundDue === 0) {
-    return { order, reason: order.refundDue > 0 && !refundsByProvider(order) ? text('refundYourself') : '' };
+    const status = order.refundDue > 0 ? await readRefundStatus(desk, order) : null;
+    return { order, reason: status && !status.automatic ? manualRefundText(order, status) : '' };
   }
   try {
     // Only this route says why a refund fails. It never refunds twice.
@@ -31,6 +33,9 @@ export async function changeOrder(desk, before, { step, body, refunds, key }) {
   } catch (/** @type {any} */ error) {
     if (error.status === undefined) {
       throw error;
+    }
+    if (error.code === 'REFUND_UNDER_WAY') {
+      return { order, reason: `${text('refundUnderWay')}.`, underWay: true };
     }
     return error.code === 'REFUND_NOT_DUE' ? { order: await desk.get(path), reason: '' } : { order, reason: error.message };
   }
@@ -60,8 +65,9 @@ export function correctionMessage(before, after) {
  * @param {boolean} refunds
  */
 export async function cancelOrder(part, before, refunds) {
-  const { order, reason } = await changeOrder(part.desk, before, { step: refunds ? 'cancellation-with-refund' : 'cancellation', body: {}, refunds });
-  part.say(`${cancellationMessage(order)} ${reason}`.trim(), order.refundDue > 0 ? 'warn' : 'good');
+  const { order, reason, underWay } = await changeOrder(part.desk, before, { step: refunds ? 'cancellation-with-refund' : 'cancellation', body: {}, refunds });
+  const message = underWay ? text('cancelledRefunded', { order: order.order }) : `${cancellationMessage(order)} ${reason}`.trim();
+  part.say(message, order.refundDue > 0 && !underWay ? 'warn' : 'good');
   part.tell('attention-changed', null);
   return order;
 }

@@ -1,6 +1,6 @@
 // @ts-check
 import { groupBy } from './group-by.js';
-import { isHouseMoney, money, orderWords } from './office-words.js';
+import { money, orderWords } from './office-words.js';
 import { textsOf } from './texts.js';
 
 /** An order as the API gives it to staff, and what follows from its fields. */
@@ -13,7 +13,7 @@ const text = textsOf('orders');
  *   order: string, event: string, state: string, lines: Line[], orderFee: number, total: number, currency: string, currencyDigits: number,
  *   openedAt: string, refundDue: number, refunded: number, key: string, link: string, payment: string, buyer?: string, reference?: string,
  *   code?: string, saved?: number, awaited?: {way: string, until: string}, paymentsDue: {payment: string, amount: number}[],
- *   refunds: {refund: string, amount: number}[], failedRefunds?: string[],
+ *   refunds: {refund: string, amount: number}[], failedRefunds?: string[], paymentMethod?: {name: string, refundableUntil?: string, late: boolean},
  *   corrected?: {times: number, returned: Line[], kept: number, allowance: number, paid: number, owed: number},
  * }} Order
  * @typedef {{
@@ -42,21 +42,14 @@ export function hasTickets({ state, total }) {
 }
 
 /**
- * False for the venue's own takings, and after the buyer's bank has sent a refund back.
- * @param {{order: string, payment?: string, failedRefunds?: string[]}} order
- */
-export function refundsByProvider({ order, payment, failedRefunds }) {
-  return Boolean(payment) && !failedRefunds && !isHouseMoney({ order, payment });
-}
-
-/**
  * The state alone stays "captured" through partial refunds and exchanges.
  * @param {{state: string, total: number, refundDue: number, refunded?: number, corrected?: {owed: number, kept?: number}}} order
+ * @param {number} [underWay] the amount that the provider is refunding, if known
  */
-export function orderBadge({ state, total, refundDue, refunded = 0, corrected }) {
+export function orderBadge({ state, total, refundDue, refunded = 0, corrected }, underWay = 0) {
   const partly = { ...orderWords('refunded'), word: text('partlyRefunded') };
   if (refundDue > 0) {
-    return orderWords('refund-due');
+    return underWay >= refundDue ? { word: text('refundUnderWay'), sign: '…', tone: '' } : orderWords('refund-due');
   }
   if (state === 'captured' && corrected?.owed) {
     return { ...orderWords('refund-due'), word: text('stillToPay') };

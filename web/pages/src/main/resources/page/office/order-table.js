@@ -15,6 +15,7 @@ const MOST_NAMED = 6;
  * @typedef {{
  *   order: string, event: string, eventName: string, state: string, lines: import('./order-state.js').Line[], total: number, currency: string,
  *   currencyDigits: number, refundDue: number, refunded: number, openedAt: string, failedRefunds?: string[], corrected?: {owed: number, kept: number},
+ *   paymentMethod?: {name: string}, underWay?: number,
  * }} Listed
  * @typedef {{
  *   zone: string, names?: Map<string, string>, event?: string, evenings?: import('./office-names.js').OfficeNames, choose?: (order: Listed) => void,
@@ -63,6 +64,7 @@ function renderOrder(order, { zone, names, event, evenings, choose }) {
   const price = pricesOf(order);
   const name = names?.get(order.order);
   const owed = order.corrected?.owed ?? 0;
+  const toRefund = order.refundDue - (order.underWay ?? 0);
   const chosen = (/** @type {Event} */ click) => {
     if (choose) {
       click.preventDefault();
@@ -73,10 +75,10 @@ function renderOrder(order, { zone, names, event, evenings, choose }) {
     <td><a href=${eventPlace(event ?? eveningOf(order), 'orders', order.order)} @click=${chosen}>${name ? html`${name}<small>${order.order}</small>` : html`<code>${order.order}</code>`}</a></td>
     <td class="what">${evenings && eveningOf(order) !== event ? html`<b>${evenings.evening(eveningOf(order), order.eventName)}</b><br>` : nothing}
       ${renderTickets(order.lines)}</td>
-    <td class="state">${pill(orderBadge(order))}</td>
-    <td class="number">${price(order.total)}
+    <td class="state">${pill(orderBadge(order, order.underWay))}</td>
+    <td class="number">${price(order.total)} ${order.paymentMethod ? html`<small>${order.paymentMethod.name}</small>` : nothing}
       ${owed > 0 ? html`<small>${text('isToPay', { money: price(owed) })}</small>` : nothing}
-      ${order.refundDue > 0 ? html`<small>${text('toReturn', { money: price(order.refundDue) })}${order.failedRefunds ? ` · ${text('cameBack')}` : ''}</small>` : nothing}</td>
+      ${toRefund > 0 ? html`<small>${text('toReturn', { money: price(toRefund) })}${order.failedRefunds ? ` · ${text('cameBack')}` : ''}</small>` : nothing}</td>
     <td class="wide">${when(order.openedAt, zone)}</td></tr>`;
 }
 

@@ -9,6 +9,7 @@ import { textsOf } from './texts.js';
 const text = textsOf('orders');
 
 const OF_ORDER = 'order-';
+const UNPAID = ['open', 'expired', 'failed', 'cancelled'];
 
 /** With a reason, these states of an email have texts of their own. */
 const WITH_REASON = new Map([['dropped', 'tooMany'], ['waiting', 'putOff']]);
@@ -17,7 +18,7 @@ const WITH_REASON = new Map([['dropped', 'tooMany'], ['waiting', 'putOff']]);
  * @typedef {import('./order-state.js').Order} Order
  * @typedef {import('./order-state.js').Ticket} Ticket
  * @typedef {{event: string, index: number, at: string, what: string, label?: string, quantity?: number, detail?: string, total?: number, key?: string}} AuditRecord
- * @typedef {{at: string, title: string, note?: string, tone?: string, key?: string, places?: AuditRecord[], settles?: boolean}} Entry
+ * @typedef {{at: string, title: string, note?: string, tone?: string, key?: string, places?: AuditRecord[], settles?: boolean, attempt?: boolean}} Entry
  */
 
 /**
@@ -33,7 +34,7 @@ export function timelineOf(order, records, tickets, mails) {
     { at, title: entered ? text('checkedIn') : text('checkedOut'), note: [number, entrance].filter(Boolean).join(' · '), tone: entered ? 'good' : '' })));
   // Scans and emails may be timed to the second. They follow the changes of that second.
   const second = (/** @type {Entry} */ { at }) => Math.floor(Date.parse(at) / 1000);
-  return [...auditEntries(order, records, tickets), ...mails.map(mailEntry), ...scans].sort((one, other) => second(one) - second(other)).reverse();
+  return [...auditEntries(order, records, tickets), ...mails.map((mail) => mailEntry(order, mail)), ...scans].sort((one, other) => second(one) - second(other)).reverse();
 }
 
 /**
@@ -57,7 +58,8 @@ function auditEntries(order, records, tickets) {
     }
   }
   nameSettlements(order, entries.filter(({ settles }) => settles));
-  return entries;
+  // An attempt and the extra time that it gets leave the same record.
+  return entries.filter(({ attempt }, at) => !attempt || !entries[at - 1]?.attempt);
 }
 
 /**
@@ -81,14 +83,21 @@ function orderChange(order, { what, total }, previous, moved) {
   const state = what.slice(OF_ORDER.length).replace('_', '-');
   const amount = total === undefined || !order.currency ? '' : pricesOf(order)(total);
   const settlement = { title: text('timeline.settled'), settles: true };
+  const method = order.paymentMethod;
+  if (method && previous?.what === what && UNPAID.includes(state)) {
+    return { title: text('timeline.attempt', { method: method.name }), attempt: true };
+  }
+  if (method?.late && state === 'refund-due' && !previous?.what.startsWith('order-refund')) {
+    return { title: text('timeline.paidLate'), note: `${amount} · ${method.name}`, tone: 'warn' };
+  }
   if (previous?.what === what) {
     const repriced = total !== previous.total;
     return moved || repriced || ['open', 'confirmed'].includes(state) ? { title: text('orderChanged'), note: repriced ? text('timeline.newTotal', { amount }) : '' } : settlement;
   }
   switch (state) {
     case 'open': return { title: text('timeline.created') };
-    case 'confirmed': return { title: text('timeline.booked') };
-    case 'captured': return { title: text('timeline.paid'), note: amount, tone: 'good' };
+    case 'confirmed': return { title: previous?.what === 'order-expired' ? text('timeline.bookedLate') : text('timeline.booked') };
+    case 'captured': return { title: text('timeline.paid'), note: method ? `${amount} · ${method.name}` : amount, tone: 'good' };
     case 'cancelled': return { title: text('timeline.cancelled') };
     case 'refund-due': return { title: moved ? text('timeline.cancelled') : orderWords(state).word };
     case 'refunded': return moved ? { title: text('timeline.cancelled') } : { ...settlement, title: orderWords(state).word };
@@ -110,12 +119,14 @@ function nameSettlements(order, settlements) {
 }
 
 /**
+ * @param {Order} order
  * @param {import('./order-state.js').Mail} mail
  * @returns {Entry}
  */
-function mailEntry({ kind, number, state, at, reason }) {
+function mailEntry({ paymentMethod }, { kind, number, state, at, reason }) {
   // Only the tickets of a list that was imported without emails have no number.
   const outcome = number === 0 ? 'heldBack' : (reason && WITH_REASON.get(state)) || state;
-  const subject = kind.startsWith('message-') ? text('mailMessage') : text(`mail.${kind}`);
+  const late = kind === 'cancelled' && paymentMethod?.late;
+  const subject = late ? text('timeline.paidLate') : kind.startsWith('message-') ? text('mailMessage') : text(`mail.${kind}`);
   return { at, title: text('timeline.mail', { subject }), note: text(`mailState.${outcome}`, { reason }), tone: reason ? 'warn' : '' };
 }

@@ -5,10 +5,11 @@ import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
 import { majorText, minorUnits, money, number } from './office-words.js';
 import { cancelOrder } from './order-refund.js';
-import { refundsByProvider } from './order-state.js';
+import { RefundWatch } from './refund-status.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('money');
+const orderText = textsOf('orders');
 
 /** @typedef {import('./till-desk.js').Order} Order */
 
@@ -36,6 +37,12 @@ export class TillMoney extends OfficePart {
     /** @type {Order | null} */
     this.order = null;
     this.received = '';
+    this.refund = new RefundWatch(this, () => this.order, () => this.reload());
+  }
+
+  reload() {
+    const { event, order } = /** @type {Order} */ (this.order);
+    return this.attempt(async () => this.tell('changed-order', await this.desk.get(eventPath(event, 'orders', order))));
   }
 
   /**
@@ -55,11 +62,11 @@ export class TillMoney extends OfficePart {
     });
   }
 
-  /** An online payment goes back to its card. Any other becomes due, and is paid out here next. */
+  /** An online payment goes back through its provider. Any other becomes due, and is paid out here next. */
   cancel() {
     const order = /** @type {Order} */ (this.order);
     return this.attempt(async () => {
-      if (refundsByProvider(order)) {
+      if (this.refund.status?.automatic) {
         this.tell('changed-order', await cancelOrder(this, order, true));
       } else {
         this.tell('changed-order', await this.desk.post(eventPath(order.event, 'orders', order.order, 'cancellation'), {}));
@@ -74,13 +81,19 @@ export class TillMoney extends OfficePart {
       return nothing;
     }
     const price = (/** @type {number} */ amount) => money(amount, order.currency, order.currencyDigits);
+    const { status } = this.refund;
+    if (status?.underWay) {
+      // A till pays out all that is due, which includes this amount.
+      return html`<p class="notice" id="under-way">${orderText('refundUnderWayMeans', { amount: price(status.underWay) })}</p>`;
+    }
     if (order.refundDue > 0) {
       return html`<div class="stack tight"><p>${text('till.toReturn')}</p><p class="total" id="to-return">${price(order.refundDue)}</p>
-        ${this.renderActs('refunds', false)}</div>`;
+        ${status && status.underWay === undefined ? html`<p class="notice warn">${orderText('refundUnknown')}</p>` : nothing}
+        ${status?.refundDue === order.refundDue ? this.renderActs('refunds', false) : nothing}</div>`;
     }
     if (order.state === 'captured' && !order.corrected?.owed) {
       return html`<div class="stack tight"><p>${text('till.isPaid', { price: price(order.total) })}</p>
-        <div class="line"><slot></slot><button class="stop" id="cancel-to-return" ?disabled=${this.busy} @click=${this.cancel}>${text('till.cancel')}</button></div></div>`;
+        <div class="line"><slot></slot><button class="stop" id="cancel-to-return" ?disabled=${this.busy || !status} @click=${this.cancel}>${text('till.cancel')}</button></div></div>`;
     }
     if (order.state !== 'open' && order.state !== 'captured' && !order.awaited) {
       return html`<p class="notice">${text('till.nothing')}</p>`;

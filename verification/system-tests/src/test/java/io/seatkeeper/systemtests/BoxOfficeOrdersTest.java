@@ -311,18 +311,18 @@ class BoxOfficeOrdersTest {
 
       treasurer.click("#order-menu");
       treasurer.click("#cancel");
-      treasurer.click("#cancel-refund");
-      treasurer.awaitText("A refund is still due. No payment provider is set up");
+      assertThat(treasurer.find("#cancel-refund").count()).isZero();
+      treasurer.click("#cancel-only");
+      treasurer.awaitText("A refund is still due. This payment cannot be refunded automatically.");
       treasurer.find("#order .pill").getByText("Refund due").waitFor();
       treasurer.click("#all-orders");
       treasurer.click(".orders tr:has-text('Refund due') a");
-      treasurer.click("#refunded-otherwise");
       treasurer.fill("#refund-reference", "transfer-7");
       treasurer.click("text=Record refund");
       treasurer.find("#order .pill").getByText("Refunded").waitFor();
 
       assertThat(paid.status("S-A-1")).isEqualTo("free");
-      treasurer.assertContent(409);
+      treasurer.assertContent();
     }
   }
 

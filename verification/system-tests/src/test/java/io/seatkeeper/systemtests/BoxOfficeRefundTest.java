@@ -100,4 +100,16 @@ class BoxOfficeRefundTest {
     clerk.click("#correct");
     clerk.awaitText(order + " has been updated, and €3.00 refunded.");
   }
+
+  @Test
+  void shouldNotPromiseToRefundWhatTheShopCollected() {
+    String own = show.order("S-A-1").getString("order");
+    server.post(show.path("/orders/" + own + "/payments"), "{'payment':'charge-1'}");
+
+    clerk.go("event/" + show.key() + "/orders/" + own).click("#change");
+    clerk.fill("#allowance", "3.00");
+
+    assertThat(clerk.find("#outcome").innerText()).contains("cannot be refunded automatically");
+    assertThat(clerk.find("#refund-now").count()).isZero();
+  }
 }

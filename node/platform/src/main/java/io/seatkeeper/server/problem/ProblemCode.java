@@ -95,6 +95,8 @@ public enum ProblemCode {
   ORDER_ENDS_SOON(409, "Too little time is left to pay."),
   PAYMENT_LINE_TOO_LONG(409, "The order would expire before its payment could start."),
   REFUND_UNDER_WAY(409, "The provider has not completed the refund yet."),
+  REFUND_PERIOD_ENDED(409, "The payment method's refund period has ended."),
+  REFUND_REJECTED(409, "The payment provider rejected the refund."),
   WEBHOOK_INVALID(400, "The message does not come from the payment provider."),
   PROVIDER_REFUSES(409, "The payment provider rejects the shop's requests."),
   PROVIDER_SILENT(504, "The payment provider did not respond."),

@@ -225,6 +225,7 @@ final class OrderSampleRequests {
     sound(server.put(order.path + "/buyer", buyer));
     String tickets = "{\"kind\":\"tickets\"}";
     taker.take("GET", order.path + "/holders", null);
+    taker.take("GET", order.path + "/refund", null);
     taker.take("POST", order.path + "/mails", tickets);
     String changed = "{\"kind\":\"changed\"}";
     taker.take("POST", "/v1/events/shop/mails", changed);

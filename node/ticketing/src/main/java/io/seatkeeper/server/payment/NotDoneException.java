@@ -50,6 +50,20 @@ public final class NotDoneException extends RuntimeException {
             + " dispute first; the list of disputes shows the deadline.");
   }
 
+  /**
+   * The provider rejects a refund.
+   *
+   * @param why the provider's error code and its reference for the request
+   */
+  public static NotDoneException refundRejected(String why) {
+    return new NotDoneException(
+        ProblemCode.REFUND_REJECTED,
+        "The provider rejected the refund ("
+            + why
+            + "). Check the payment in its dashboard. If it cannot be refunded there, repay the"
+            + " buyer another way, and record that as a refund.");
+  }
+
   /** The error response for the caller. */
   ProblemException toProblem() {
     return Problem.of(code, reason).toException();

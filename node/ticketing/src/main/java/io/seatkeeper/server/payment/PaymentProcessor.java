@@ -11,6 +11,7 @@ import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -84,7 +85,7 @@ public final class PaymentProcessor implements AutoCloseable {
     this.calls = new ProviderCalls(settings);
     this.differences = new PriceDifferencePayments(orders, calls, this::submitWithRetry);
     this.steps = new PaymentStepRunner(orders, calls, this::submitWithRetry);
-    this.refunds = new Refunds(orders, providers, calls, this::submitWithRetry);
+    this.refunds = new Refunds(orders, settings, calls, this::submitWithRetry, time);
     this.refundCheck = new RefundCheck(orders, settings);
     this.scheduler = new PaymentScheduler(orders, providers, settings.mostUnderWay(), clock);
     this.payments = new InFlightPayments(scheduler);
@@ -387,5 +388,10 @@ public final class PaymentProcessor implements AutoCloseable {
   /** The refunds of an order's payment at its provider; none if that cannot tell now. */
   public List<MadeRefund> listRefunds(OrderName name) throws InterruptedException {
     return refunds.listAtProvider(name);
+  }
+
+  /** Whether the provider can refund an order, and what it is refunding. Not for event loops. */
+  public RefundProgress refundProgress(OrderName name) throws InterruptedException {
+    return refunds.progress(name);
   }
 }

@@ -102,6 +102,14 @@ public interface PaymentProvider {
     return null;
   }
 
+  /**
+   * Whether a payment's reference can be one of this provider's. Staff are not offered a refund
+   * through the provider for any other. Returns immediately.
+   */
+  default boolean recognises(String payment) {
+    return true;
+  }
+
   /** Returns the payment's status without changing it. */
   Standing find(Charge charge) throws InterruptedException;
 

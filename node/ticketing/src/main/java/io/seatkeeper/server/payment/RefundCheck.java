@@ -8,6 +8,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentOrderAccess.Step;
 import io.seatkeeper.server.problem.Problem;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,7 +47,13 @@ final class RefundCheck {
       return;
     }
     Charge charge = Charge.of(name, ordered);
-    for (MadeRefund made : calls.call(() -> provider.refunds(charge, payment))) {
+    recordOutcomes(name, payment, calls.call(() -> provider.refunds(charge, payment)));
+  }
+
+  /** Records those of a payment's refunds that have succeeded or failed. */
+  void recordOutcomes(OrderName name, String payment, List<MadeRefund> refunds)
+      throws InterruptedException {
+    for (MadeRefund made : refunds) {
       OrderContext now = orders.find(name);
       Step step = now == null ? null : stepFor(now.order(), payment, made);
       if (step != null && orders.submit(name, step) instanceof Refused refused) {
@@ -57,13 +64,25 @@ final class RefundCheck {
 
   /** The step that records a refund's status on the order; null if none is needed. */
   private static @Nullable Step stepFor(OrderView order, String payment, MadeRefund made) {
-    boolean counted =
-        order.refunds().stream().anyMatch(refund -> refund.refund().equals(made.refund()));
+    boolean counted = isRecorded(order, made.refund());
     return switch (made.state()) {
       case UNDER_WAY -> null;
-      case FAILED -> counted ? failureStep(order, made) : duplicatePaymentStep(order, payment);
+      case FAILED ->
+          counted || failedWhilePending(order, payment, made)
+              ? failureStep(order, made)
+              : duplicatePaymentStep(order, payment);
       case RETURNED -> counted ? null : refundStep(order, payment, made);
     };
+  }
+
+  static boolean isRecorded(OrderView order, String refund) {
+    return order.refunds().stream().anyMatch(known -> known.refund().equals(refund));
+  }
+
+  /** Unless the order knows of such a failure, automatic refunds would repeat it for ever. */
+  private static boolean failedWhilePending(OrderView order, String payment, MadeRefund made) {
+    return order.refundDueOf(payment) > 0
+        && !order.annotations().failedRefunds().contains(made.refund());
   }
 
   private static Step failureStep(OrderView order, MadeRefund made) {

@@ -7,6 +7,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentOrderAccess.RetryingSubmitter;
 import io.seatkeeper.server.payment.Standing.Authorised;
@@ -17,30 +18,44 @@ import io.seatkeeper.server.payment.Standing.Pending;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.payment.Standing.Unknown;
+import io.seatkeeper.server.payment.method.OrderPayment;
+import io.seatkeeper.server.payment.method.RefundObstacle;
+import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Refunds orders through the provider that took the payment. */
 final class Refunds {
-  /** The maximum number of partial refunds in one request. */
-  private static final int MAX_PARTS = 8;
+  /** The maximum number of partial refunds of one payment that a request finds or makes. */
+  private static final int MAX_PARTS = 32;
 
   private final PaymentOrderAccess orders;
   private final Providers providers;
   private final ProviderCalls calls;
   private final RetryingSubmitter log;
+  private final RefundCheck check;
+  private final TimeSource time;
 
   Refunds(
-      PaymentOrderAccess orders, Providers providers, ProviderCalls calls, RetryingSubmitter log) {
+      PaymentOrderAccess orders,
+      PaymentSettings settings,
+      ProviderCalls calls,
+      RetryingSubmitter log,
+      TimeSource time) {
     this.orders = orders;
-    this.providers = providers;
+    this.providers = settings.providers();
     this.calls = calls;
     this.log = log;
+    this.check = new RefundCheck(orders, settings);
+    this.time = time;
   }
 
   /**
@@ -50,11 +65,7 @@ final class Refunds {
    *     refund
    */
   void refund(OrderName name) throws InterruptedException {
-    // Somebody may have recorded a refund of which this node has not heard yet.
-    OrderContext ordered = orders.findLatest(name);
-    if (ordered == null) {
-      throw Problem.of(Rejection.ORDER_UNKNOWN, name.reference()).toException();
-    }
+    OrderContext ordered = findLatest(name);
     if (ordered.order().refundDue() == 0) {
       if (ordered.order().state() == OrderState.REFUNDED) {
         return;
@@ -62,30 +73,132 @@ final class Refunds {
       throw Problem.of(Rejection.REFUND_NOT_DUE, name.reference()).toException();
     }
     OrderView order = ordered.order();
-    String payment = refundablePayment(order);
-    if (payment.isEmpty() && order.refundDueOf(order.payment()) == 0) {
-      throw manualRefundProblem();
+    List<String> payments =
+        order.paymentsToRefund().stream().filter(each -> obstacle(ordered, each) == null).toList();
+    PaymentProvider provider = providers.of(ordered.mode());
+    if (payments.isEmpty() || provider == null) {
+      rejectUnlessRefunded(name, ordered);
+    } else if (order.refundDueOf(payments.getFirst()) == order.charged() && !order.isCorrected()) {
+      refundWhole(Charge.of(name, ordered), provider);
+    } else {
+      boolean finished = true;
+      for (String payment : payments) {
+        finished &= refundParts(name, payment, provider);
+      }
+      if (!finished) {
+        throw refundPendingProblem();
+      }
     }
-    if (payment.isEmpty()) {
-      throw Problem.of(
-              ProblemCode.PAYMENT_ELSEWHERE,
-              "The organiser collected this payment directly. Return the money the same way, and"
-                  + " record that as a refund.")
-          .toException();
+  }
+
+  /** Somebody may have recorded a refund of which this node has not heard yet. */
+  private OrderContext findLatest(OrderName name) {
+    OrderContext ordered = orders.findLatest(name);
+    if (ordered == null) {
+      throw Problem.of(Rejection.ORDER_UNKNOWN, name.reference()).toException();
+    }
+    return ordered;
+  }
+
+  /** The single rule for whether the provider can refund a payment; null if it can. */
+  private @Nullable RefundObstacle obstacle(OrderContext ordered, String payment) {
+    OrderView order = ordered.order();
+    if (order.ledger().secondPayments().contains(payment)) {
+      return RefundObstacle.UNSUPPORTED;
+    }
+    if (OfflinePayment.of(payment, order.reference()) != null) {
+      return RefundObstacle.PAID_OFFLINE;
     }
     PaymentProvider provider = providers.of(ordered.mode());
     if (provider == null) {
-      throw Problem.of(
-              ProblemCode.NO_PAYMENT_PROVIDER,
-              "No payment provider is set up here. Return the money where it was taken, and record"
-                  + " that as a refund.")
-          .toException();
+      return RefundObstacle.NO_PROVIDER;
     }
-    if (order.refundDueOf(payment) == order.charged() && !order.isCorrected()) {
-      refundWhole(Charge.of(name, ordered), provider);
-    } else {
-      refundParts(name, ordered, provider);
+    if (payment.isEmpty() || !provider.recognises(payment)) {
+      return RefundObstacle.PAID_ELSEWHERE;
     }
+    return OrderPayment.isPastRefundPeriod(order, payment, time.millis())
+        ? RefundObstacle.PERIOD_ENDED
+        : null;
+  }
+
+  /**
+   * Null if the provider can refund some of what is due or, with nothing due, what would be next.
+   */
+  private @Nullable RefundObstacle nextObstacle(OrderContext ordered) {
+    List<String> due = ordered.order().paymentsToRefund();
+    if (due.isEmpty()) {
+      return obstacle(ordered, nextPayment(ordered.order()));
+    }
+    return due.stream().anyMatch(payment -> obstacle(ordered, payment) == null)
+        ? null
+        : obstacle(ordered, due.getFirst());
+  }
+
+  /** Earlier payments are refunded first. */
+  private static String nextPayment(OrderView order) {
+    return Stream.concat(
+            Stream.of(new FurtherPayment(order.payment(), order.charged())),
+            order.corrections().payments().stream())
+        .filter(each -> each.amount() > order.ledger().refundedOf(each.payment()))
+        .map(FurtherPayment::payment)
+        .findFirst()
+        .orElse(order.payment());
+  }
+
+  /** Staff must not be told to repay what the provider accepted before the period ended. */
+  private void rejectUnlessRefunded(OrderName name, OrderContext ordered)
+      throws InterruptedException {
+    RefundObstacle obstacle =
+        Objects.requireNonNullElse(nextObstacle(ordered), RefundObstacle.NO_PROVIDER);
+    if (obstacle == RefundObstacle.PERIOD_ENDED) {
+      RefundProgress progress = askProvider(name, ordered);
+      if (progress.order().refundDue() == 0) {
+        return;
+      }
+      if (Objects.requireNonNull(progress.underWay()) > 0) {
+        throw refundPendingProblem();
+      }
+    }
+    throw obstacle.toException();
+  }
+
+  /** Asks the provider only if a refund is due, and records the refunds that it has completed. */
+  RefundProgress progress(OrderName name) throws InterruptedException {
+    OrderContext ordered = findLatest(name);
+    try {
+      return askProvider(name, ordered);
+    } catch (NotDoneException | UnansweredException _) {
+      return new RefundProgress(ordered.order(), nextObstacle(ordered), null);
+    }
+  }
+
+  private RefundProgress askProvider(OrderName name, OrderContext first)
+      throws InterruptedException {
+    PaymentProvider provider = providers.of(first.mode());
+    List<MadeRefund> all = new ArrayList<>();
+    for (String payment : first.order().paymentsToRefund()) {
+      if (provider != null && OfflinePayment.of(payment, name.reference()) == null) {
+        List<MadeRefund> made = calls.call(() -> provider.refunds(Charge.of(name, first), payment));
+        if (!orders.isOnHold(name)) {
+          check.recordOutcomes(name, payment, made);
+        }
+        all.addAll(made);
+      }
+    }
+    OrderContext now = Objects.requireNonNullElse(orders.find(name), first);
+    long underWay = unrecordedAmount(now.order(), all);
+    return new RefundProgress(
+        now.order(), nextObstacle(now), Math.min(underWay, now.order().refundDue()));
+  }
+
+  private static long unrecordedAmount(OrderView order, List<MadeRefund> refunds) {
+    return refunds.stream()
+        .filter(
+            made ->
+                made.state() != MadeRefund.State.FAILED
+                    && !RefundCheck.isRecorded(order, made.refund()))
+        .mapToLong(MadeRefund::amount)
+        .sum();
   }
 
   /** The refunds of an order's own payment at its provider; none if that cannot tell now. */
@@ -106,58 +219,47 @@ final class Refunds {
     }
   }
 
-  /** The first payment that the provider should refund; empty for none. */
-  private static String refundablePayment(OrderView order) {
-    return Stream.concat(
-            Stream.of(order.payment()),
-            order.corrections().payments().stream().map(FurtherPayment::payment))
-        .filter(payment -> order.refundDueOf(payment) > 0)
-        .filter(payment -> OfflinePayment.of(payment, order.reference()) == null)
-        .findFirst()
-        .orElse("");
-  }
-
-  private static ProblemException manualRefundProblem() {
-    return Problem.of(
-            ProblemCode.PAYMENT_ELSEWHERE,
-            "The provider cannot make this partial refund. Return the amount due where it was paid,"
-                + " and record that as a refund.")
-        .toException();
-  }
-
   private void refundWhole(Charge charge, PaymentProvider provider) throws InterruptedException {
     String refund = refundReference(charge, calls.call(() -> provider.refund(charge)));
     recordRefund(charge.name(), (event, order) -> new RecordRefund(event, order, refund));
   }
 
-  /** First records any refund whose record was lost, then refunds the rest. */
-  private void refundParts(OrderName name, OrderContext first, PaymentProvider provider)
+  /**
+   * First records any refund whose record was lost, then refunds what pending refunds do not cover.
+   *
+   * @return false while a refund is pending
+   */
+  private boolean refundParts(OrderName name, String payment, PaymentProvider provider)
       throws InterruptedException {
-    OrderContext ordered = first;
-    for (int parts = 0; parts < MAX_PARTS && ordered != null; parts++) {
-      String payment = refundablePayment(ordered.order());
-      if (payment.isEmpty()) {
-        return;
-      }
+    List<MadeRefund> pending = new ArrayList<>();
+    for (int parts = 0; parts < MAX_PARTS; parts++) {
+      OrderContext ordered = findLatest(name);
       long due = ordered.order().refundDueOf(payment);
+      long uncovered = due - unrecordedAmount(ordered.order(), pending);
+      if (uncovered <= 0) {
+        return due == 0;
+      }
       Set<String> known =
-          ordered.order().refunds().stream()
-              .filter(refund -> refund.payment().equals(payment))
-              .map(OrderLedger.Refund::refund)
+          Stream.concat(
+                  ordered.order().refunds().stream()
+                      .filter(refund -> refund.payment().equals(payment))
+                      .map(OrderLedger.Refund::refund),
+                  pending.stream().map(MadeRefund::refund))
               .collect(Collectors.toUnmodifiableSet());
       Charge charge = Charge.of(name, ordered).withPayment(payment);
-      PartRefund part = calls.call(() -> provider.refundPart(charge, due, known));
+      PartRefund part = calls.call(() -> provider.refundPart(charge, uncovered, known));
       if (part == null) {
-        throw manualRefundProblem();
+        throw pending.isEmpty() ? RefundObstacle.UNSUPPORTED.toException() : refundPendingProblem();
       }
-      if (!part.finished()) {
-        throw refundPendingProblem();
+      if (part.finished()) {
+        long amount = Math.min(part.amount(), due);
+        recordRefund(
+            name, (event, order) -> new RecordRefund(event, order, part.refund(), payment, amount));
+      } else {
+        pending.add(new MadeRefund(part.refund(), part.amount(), MadeRefund.State.UNDER_WAY));
       }
-      long amount = Math.min(part.amount(), due);
-      recordRefund(
-          name, (event, order) -> new RecordRefund(event, order, part.refund(), payment, amount));
-      ordered = orders.findLatest(name);
     }
+    return pending.isEmpty();
   }
 
   private void recordRefund(OrderName name, PaymentOrderAccess.Step step)
@@ -179,11 +281,7 @@ final class Refunds {
       case Authorised(String its) when its.equals(due) -> throw refundPendingProblem();
       case Pending _ -> throw refundPendingProblem();
       case Returned _, Taken _, Authorised _, GivenUp _, Declined _, AwaitsBuyer _, Unknown _ ->
-          throw Problem.of(
-                  ProblemCode.PAYMENT_ELSEWHERE,
-                  "The provider has no such payment. Return the money where it was taken, and"
-                      + " record that as a refund.")
-              .toException();
+          throw RefundObstacle.PAID_ELSEWHERE.toException();
     };
   }
 

@@ -213,6 +213,11 @@ public final class TestProvider implements PaymentProvider {
   }
 
   @Override
+  public boolean recognises(String payment) {
+    return payment.startsWith(PAYMENT);
+  }
+
+  @Override
   public Standing find(Charge charge) {
     return updateStatus(charge, UnaryOperator.identity());
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
+import io.seatkeeper.core.command.OrderCommand.CorrectOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.Scheduler;
@@ -317,5 +319,37 @@ class StripeEventsTest {
         .withMessageContaining("too soon for a payment");
     assertThat(fakeStripeServer.reserved(order.reference())).isZero();
     assertThat(state(order)).isEqualTo(OrderState.OPEN);
+  }
+
+  @Test
+  void shouldRecordOverlappingPartialRefundsWithoutAWebhook() {
+    fakeStripeServer.setDeliveryMode(Delivery.NEVER);
+    OrderName order = house.open(1);
+    paid(order, FakeStripeCard.REFUNDED_LATER);
+    for (int before : List.of(0, 1)) {
+      house.submit(
+          order,
+          (event, name) -> new CorrectOrder(event, name, before, List.of(), List.of(), 0, 1000));
+      assertThatThrownBy(() -> node.payments.refund(order))
+          .hasMessageContaining("not completed the refund");
+    }
+    assertThat(fakeStripeServer.taken(order.reference())).isEqualTo(3000);
+
+    fakeStripeServer.settleRefunds(order.reference());
+
+    try (Node _ = new Node(NEVER)) {
+      Until.holds("both are recorded", () -> house.order(order).refunded() == 2000);
+    }
+  }
+
+  @Test
+  void shouldReportThatStripeRejectsARefund() {
+    OrderName order = house.open(1);
+    house.submit(order, CancelOrder::new);
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "pi_ofAnotherAccount"));
+
+    assertThatThrownBy(() -> node.payments.refund(order))
+        .hasMessageContaining("rejected the refund (resource_missing");
+    assertThat(node.payments.unansweredCalls()).isZero();
   }
 }

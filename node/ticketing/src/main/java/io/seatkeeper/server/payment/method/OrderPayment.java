@@ -35,6 +35,12 @@ public final class OrderPayment {
     return period == null ? null : Instant.ofEpochMilli(order.openedWallMillis()).plus(period);
   }
 
+  /** Whether the provider no longer refunds a payment. Price differences have no such limit. */
+  public static boolean isPastRefundPeriod(OrderView order, String payment, long wallMillis) {
+    Instant until = payment.equals(order.payment()) ? refundableUntil(order) : null;
+    return until != null && wallMillis >= until.toEpochMilli();
+  }
+
   /** Whether its money arrived after it had ended. Every order that was paid has a receipt. */
   public static boolean isLate(OrderView order) {
     return order.wasCaptured()

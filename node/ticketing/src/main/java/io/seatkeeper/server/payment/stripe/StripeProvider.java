@@ -255,6 +255,11 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
+  public boolean recognises(String payment) {
+    return payment.startsWith(PAYMENT);
+  }
+
+  @Override
   public Standing find(Charge charge) throws InterruptedException {
     CachedPayment its = cache.get(charge.name());
     if (its != null && its.standing() != null) {
@@ -271,7 +276,7 @@ public final class StripeProvider implements PaymentProvider {
     String payment = paymentIdOf(charge);
     return payment.isEmpty()
         ? new Unknown()
-        : callStripeForUser(charge, () -> intents.refund(charge, payment));
+        : callStripeForRefund(charge, () -> intents.refund(charge, payment));
   }
 
   @Override
@@ -281,7 +286,16 @@ public final class StripeProvider implements PaymentProvider {
     if (!payment.startsWith(PAYMENT) || !StripeAmount.canRefund(charge.currency(), amount)) {
       return null;
     }
-    return callStripeForUser(charge, () -> refunds.refundPart(charge, amount, known));
+    return callStripeForRefund(charge, () -> refunds.refundPart(charge, amount, known));
+  }
+
+  private <T> T callStripeForRefund(Charge charge, StripeCall<T> call) throws InterruptedException {
+    try {
+      return callStripeForUser(charge, call);
+    } catch (UnansweredException e) {
+      StripeRefunds.throwIfRejected(e.getCause());
+      throw e;
+    }
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.seatkeeper.server.payment.stripe;
 
+import com.stripe.exception.IdempotencyException;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.Refund;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.MadeRefund;
+import io.seatkeeper.server.payment.NotDoneException;
 import io.seatkeeper.server.payment.PartRefund;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Refunds payments with Stripe, always checking earlier refunds first. */
 final class StripeRefunds {
+  private static final Set<Integer> REJECTED = Set.of(400, 402, 404);
+
   private final StripeApiClient client;
 
   StripeRefunds(StripeApiClient client) {
@@ -64,6 +68,18 @@ final class StripeRefunds {
     return client.listRefunds(payment).stream()
         .map(refund -> toMadeRefund(refund, currency))
         .toList();
+  }
+
+  /** A clash with a concurrent refund is no rejection: the next attempt finds that refund. */
+  static void throwIfRejected(@Nullable Throwable failure) {
+    if (failure instanceof StripeException e
+        && e.getStatusCode() != null
+        && REJECTED.contains(e.getStatusCode())
+        && !(e instanceof IdempotencyException)
+        && !"charge_already_refunded".equals(e.getCode())) {
+      throw NotDoneException.refundRejected(
+          (e.getCode() == null ? "" : e.getCode() + ", ") + "request " + e.getRequestId());
+    }
   }
 
   static MadeRefund toMadeRefund(Refund refund, String currency) {

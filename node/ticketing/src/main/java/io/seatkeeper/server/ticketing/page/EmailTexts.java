@@ -187,6 +187,22 @@ public final class EmailTexts {
     return text("mail.money").replace("{amount}", formatAmount(amount, currency, digits));
   }
 
+  /** The notice of a refund that its payment method no longer allows. */
+  public String manualRefundNotice(String amount, String method) {
+    return text("mail.refundPeriodEnded").replace("{amount}", amount).replace("{method}", method);
+  }
+
+  public String paidLateSubject(String event) {
+    return text("mail.paidLateSubject").replace("{event}", event);
+  }
+
+  public String paidLateNotice(String order, String amount, String method) {
+    return text("mail.paidLate")
+        .replace("{amount}", amount)
+        .replace("{method}", method)
+        .replace("{order}", order);
+  }
+
   /** The notice of an outstanding amount, in minor units. */
   public String owedNotice(long amount, String currency, int digits) {
     return text("mail.owed").replace("{amount}", formatAmount(amount, currency, digits));

@@ -246,7 +246,7 @@ final class TicketEmails {
       String currency = order.currency();
       int digits = PriceBodies.currencyDecimals(currency);
       long back = now.moneyBack() - buyer.notifiedRefund();
-      String money = back <= 0 ? "" : words.refundNotice(back, currency, digits);
+      String money = back <= 0 ? "" : UnticketedEmails.refundNotice(order, back, words);
       NotifiedState before = buyer.told();
       if (before != null && before.places() == now.places()) {
         body.paragraph(words.refundedIntro(orderTickets.order()))

@@ -16,6 +16,8 @@ import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.OfflinePayment;
+import io.seatkeeper.server.payment.method.OrderPayment;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
@@ -148,7 +150,13 @@ final class UnticketedEmails {
     EmailBody body =
         new EmailBody().title(name).paragraph(OrderEmailComposer.greeting(buyer, texts));
     String subject = texts.cancelledSubject(name);
-    if (!cancellations.isEmpty()) {
+    PaymentMethod late = OrderPayment.isLate(order) ? OrderPayment.methodOf(order) : null;
+    if (late != null) {
+      subject = texts.paidLateSubject(name);
+      body.paragraph(
+          texts.paidLateNotice(
+              order.reference(), formatAmount(order, order.charged(), texts), late.displayName()));
+    } else if (!cancellations.isEmpty()) {
       subject = texts.eventCancelledSubject(name);
       body.paragraph(texts.eventCancelledNotice(order.reference()));
     } else if (OrderService.wasResoldLast(order)) {
@@ -165,8 +173,26 @@ final class UnticketedEmails {
     cancellations.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
     shows.forEach(show -> body.panel(TicketEmails.formatEvent(show, texts.ticketTexts())));
     body.paragraph(unpaid == null ? "" : texts.doNotPay());
-    addRefundDetails(body, order, buyer, texts);
+    if (late == null) {
+      addRefundDetails(body, order, buyer, texts);
+    }
     return new EmailDraft(subject, body, null, OrderNotificationRule.notifiedStateOf(order));
+  }
+
+  /** Asks for a bank account if the refund became due too late for the payment method. */
+  static String refundNotice(OrderView order, long amount, EmailTexts texts) {
+    PaymentMethod method = OrderPayment.methodOf(order);
+    return method != null
+            && order.refundDueOf(order.payment()) > 0
+            && OrderPayment.isPastRefundPeriod(order, order.payment(), order.changedWallMillis())
+        ? texts.manualRefundNotice(formatAmount(order, amount, texts), method.displayName())
+        : texts.refundNotice(
+            amount, order.currency(), PriceBodies.currencyDecimals(order.currency()));
+  }
+
+  private static String formatAmount(OrderView order, long amount, EmailTexts texts) {
+    return texts.formatAmount(
+        amount, order.currency(), PriceBodies.currencyDecimals(order.currency()));
   }
 
   /** The refund method for a bank transfer; empty for other payment methods. */
@@ -190,7 +216,7 @@ final class UnticketedEmails {
     long coming = Math.min(untold, order.refundDue() > 0 ? order.refundDue() : last);
     int digits = PriceBodies.currencyDecimals(order.currency());
     if (coming > 0) {
-      body.paragraph(texts.refundNotice(coming, order.currency(), digits));
+      body.paragraph(refundNotice(order, coming, texts));
       body.paragraph(refundMethodText(order, texts));
     }
     if (untold > coming) {

@@ -29,7 +29,9 @@ import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
@@ -153,6 +155,10 @@ public final class OrderOperations {
   /** A refund that bounced would do so again, so staff return that money by other means. */
   public static boolean isRefundable(OrderView order) {
     return order.refundDue() > 0 && order.annotations().failedRefunds().isEmpty();
+  }
+
+  RefundProgress refundProgress(LoadedOrder order) throws InterruptedException {
+    return payments.refundProgress(new OrderName(order.event().key(), order.order().reference()));
   }
 
   /** Refunds what is due through the provider. Whatever that cannot refund now stays due. */
@@ -279,8 +285,25 @@ public final class OrderOperations {
               : Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, seen.state().name()))
           .toException();
     }
+    if (seen.refundDue() > 0
+        && !change.taken.isEmpty()
+        && (key == null || !wasApplied(order, key))) {
+      requireNoPendingRefund(order);
+    }
     return submitStep(
         order, key, (event, reference) -> correctionCommand(event, reference, change));
+  }
+
+  /** New places are paid from the refund due, which must not be on its way to the buyer. */
+  private void requireNoPendingRefund(LoadedOrder order) throws InterruptedException {
+    Long underWay = refundProgress(order).underWay();
+    if (underWay != null && underWay > 0) {
+      throw Problem.of(
+              ProblemCode.REFUND_UNDER_WAY,
+              "A refund of this order is pending. Add or exchange places once the provider has"
+                  + " completed it.")
+          .toException();
+    }
   }
 
   private static CorrectOrder correctionCommand(

@@ -1,10 +1,12 @@
 package io.seatkeeper.server.api.shop.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.ORDER;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
+import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -21,8 +23,13 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Replay;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.payment.method.RefundObstacle;
+import io.seatkeeper.server.payment.method.RefundProgress;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One endpoint per order step, for shops that process payments themselves. Requires the secret key.
@@ -42,8 +49,28 @@ public final class OrderStepEndpoints {
     Reply apply(LoadedOrder order, T body, RequestKey key) throws InterruptedException;
   }
 
+  /** Who must make an order's refund. */
+  @Json
+  @ResponseSchema
+  public record RefundStatus(
+      @ApiDoc(
+              "Whether the provider can refund some of what is due or, with nothing due, the next"
+                  + " refund. False once a refund has failed.")
+          boolean automatic,
+      @ApiDoc("The error code that a refund would get, such as REFUND_PERIOD_ENDED.")
+          @Nullable String obstacle,
+      @ApiDoc("In minor units, including underWay.") long refundDue,
+      @ApiDoc(
+              "The amount that is pending at the provider, which you must not repay; absent if the"
+                  + " provider did not respond.")
+          @Nullable Long underWay) {}
+
   public List<Route> routes() {
     return List.of(
+        Route.read("/v1/events/{event}/orders/{order}/refund", ORDER, SECRET)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, RefundStatus.class)
+            .handle(this::readRefundStatus),
         stepRoute(
             "confirmation",
             Replay.BY_ENDPOINT,
@@ -113,5 +140,20 @@ public final class OrderStepEndpoints {
             exchange.keys().requestKey(metadata.group(), null));
     Order order = orderService.find(metadata, reference).toBody(exchange, true);
     return CommandDispatcher.withCausalToken(ApiResponse.json(200, order), reply);
+  }
+
+  private ApiResponse readRefundStatus(Exchange exchange) throws InterruptedException {
+    String reference = OrderEndpoints.pathReference(exchange);
+    EventMetadata event = orderService.findEvent(exchange, reference);
+    orderService.authorise(event, reference, exchange.credential(), null);
+    RefundProgress progress = operations.refundProgress(orderService.find(event, reference));
+    RefundObstacle obstacle = progress.obstacle();
+    return ApiResponse.json(
+        200,
+        new RefundStatus(
+            obstacle == null && progress.order().annotations().failedRefunds().isEmpty(),
+            obstacle == null ? null : obstacle.code().name(),
+            progress.order().refundDue(),
+            progress.underWay()));
   }
 }

@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.Map;
@@ -35,18 +36,28 @@ final class AutomaticRefunds {
   /** The delay before a failed refund is retried. */
   private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
-  /** The delay if the node's provider did not take the payment, so that staff must refund it. */
+  /** The delay while a refund is pending or disputed, or the node has no provider for it. */
   private static final Duration LONG_RETRY_DELAY = Duration.ofHours(1);
+
+  /** After these, the refund stays due for staff. */
+  private static final Set<String> FINAL_PROBLEMS =
+      Set.of(ProblemCode.REFUND_PERIOD_ENDED.name(), ProblemCode.REFUND_REJECTED.name());
 
   private final ShardRouter shards;
   private final PaymentProcessor payments;
   private final TimeSource time;
   private final Semaphore slots = new Semaphore(MAX_REFUNDS);
 
-  /** The earliest time of each order's next attempt, by the monotonic clock. */
-  private final Map<OrderKey, Long> retryAtNanos = new ConcurrentHashMap<>();
-
+  private final Map<OrderKey, Retry> retries = new ConcurrentHashMap<>();
   private final Set<OrderKey> inFlight = ConcurrentHashMap.newKeySet();
+
+  /**
+   * An order's next attempt.
+   *
+   * @param total the refunds made and due at the last attempt; a further refund does not wait
+   * @param atNanos by the monotonic clock; null for never
+   */
+  private record Retry(long total, @Nullable Long atNanos) {}
 
   AutomaticRefunds(ShardRouter shards, PaymentProcessor payments, TimeSource time) {
     this.shards = shards;
@@ -68,7 +79,7 @@ final class AutomaticRefunds {
       return null;
     }
     for (OrderView order : followed == null ? visit.allOrders() : visit.changedOrders()) {
-      if (OrderOperations.isRefundable(order) && OrderService.wasResoldLast(order)) {
+      if (OrderService.wasResoldLast(order)) {
         issue(visit, order);
       }
     }
@@ -79,42 +90,57 @@ final class AutomaticRefunds {
     return view.revenue(event.event()).refundDue() > 0 || !event.returnOffers().isEmpty();
   }
 
-  /** Starts a refund unless it must wait, and has the order visited again until it succeeds. */
+  /**
+   * Starts any refund that is due, and has the order visited again until that succeeds or cannot.
+   */
   void issue(EventVisit visit, OrderView due) throws InterruptedException {
     OrderKey key = OrderKey.of(due);
-    Long until = inFlight.contains(key) ? null : retryAtNanos.get(key);
-    long waitMillis = until == null ? 0 : Duration.ofNanos(until - time.nanos()).toMillis();
+    if (!OrderOperations.isRefundable(due)) {
+      retries.remove(key);
+      return;
+    }
+    long total = due.refunded() + due.refundDue();
+    Retry retry = inFlight.contains(key) ? null : retries.get(key);
+    long waitMillis = 0;
+    if (retry != null && retry.total == total) {
+      Long atNanos = retry.atNanos;
+      if (atNanos == null) {
+        return;
+      }
+      waitMillis = Duration.ofNanos(atNanos - time.nanos()).toMillis();
+    }
     visit.repeatOrderAt(due.reference(), time.millis() + waitMillis);
     if (waitMillis > 0 || !inFlight.add(key)) {
       return;
     }
     OrderName order = new OrderName(visit.key(), due.reference());
     slots.acquire();
-    delayRetry(key, RETRY_DELAY);
-    Thread.ofVirtual()
-        .name("automatic-refund")
-        .start(
-            () -> {
-              try {
-                payments.refund(order);
-                retryAtNanos.remove(key);
-              } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-              } catch (ProblemException e) {
-                if (e.problem().status() < 500) {
-                  delayRetry(key, LONG_RETRY_DELAY);
-                }
-                LOG.debug("Could not refund {}; the refund remains due: {}", order, e.getMessage());
-              } catch (ShardException e) {
-                LOG.debug("Could not refund {}; will retry: {}", order, e.getMessage());
-              } finally {
-                inFlight.remove(key);
-                slots.release();
-              }
-            });
+    delayRetry(key, total, RETRY_DELAY);
+    Thread.ofVirtual().name("automatic-refund").start(() -> refund(order, key, total));
   }
 
-  private void delayRetry(OrderKey order, Duration pause) {
-    retryAtNanos.put(order, time.nanos() + pause.toNanos());
+  private void refund(OrderName order, OrderKey key, long total) {
+    try {
+      payments.refund(order);
+      retries.remove(key);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (ProblemException e) {
+      if (FINAL_PROBLEMS.contains(e.problem().code())) {
+        retries.put(key, new Retry(total, null));
+      } else if (e.problem().status() < 500) {
+        delayRetry(key, total, LONG_RETRY_DELAY);
+      }
+      LOG.debug("Could not refund {}; the refund remains due: {}", order, e.getMessage());
+    } catch (ShardException e) {
+      LOG.debug("Could not refund {}; will retry: {}", order, e.getMessage());
+    } finally {
+      inFlight.remove(key);
+      slots.release();
+    }
+  }
+
+  private void delayRetry(OrderKey order, long total, Duration pause) {
+    retries.put(order, new Retry(total, time.nanos() + pause.toNanos()));
   }
 }

@@ -67,7 +67,7 @@ public final class EventCancellationTask {
         cancellation.equals(before) ? visit.changedOrders() : visit.allOrders();
     releasePlaces(visit, orders);
     for (OrderView order : orders) {
-      if (cancellation.returnMoney() && OrderOperations.isRefundable(order)) {
+      if (cancellation.returnMoney()) {
         refunds.issue(visit, order);
       }
     }
