@@ -128,8 +128,15 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     }
   }
 
-  private static boolean isRestorableIn(EventState home, OrderView order) {
-    return order.state().isPastCheckout()
+  /** Whether money may still arrive for an order that has ended. */
+  private boolean hasEndedWithAttempt(OrderView order) {
+    return VersionedFeature.PAYMENT_ATTEMPTS.isEnabledAt(state.behaviourVersion())
+        && order.state() != OrderState.OPEN
+        && !order.annotations().attempt().isNone();
+  }
+
+  private boolean isRestorableIn(EventState home, OrderView order) {
+    return (order.state().isPastCheckout() || hasEndedWithAttempt(order))
         && isValidReference(order.reference())
         && order.group().equals(home.group())
         && order.workspace().equals(home.origin().workspace());

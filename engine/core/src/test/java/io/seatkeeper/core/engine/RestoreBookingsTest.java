@@ -14,6 +14,8 @@ import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.order.PaymentAttempt;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
@@ -133,6 +135,23 @@ final class RestoreBookingsTest {
 
     assertThat(apply(restore(second, 0)))
         .isEqualTo(new Refused(Rejection.MALFORMED_COMMAND, "receipt"));
+  }
+
+  @Test
+  void shouldTakeACheckoutOnlyIfItHasEndedWithAPaymentAttempt() {
+    abandoned.openTwoSeats(event, "later", 1, 0);
+    OrderView plain = abandoned.order(event, "later").withState(OrderState.EXPIRED, 1);
+    OrderView attempted =
+        plain.withAnnotations(plain.annotations().withAttempt(new PaymentAttempt("pi_1", "ideal")));
+    Refused malformed = new Refused(Rejection.MALFORMED_COMMAND, "order");
+    assertThat(apply(restore(attempted, 0))).as("at an old feature version").isEqualTo(malformed);
+    apply(new SwitchBehaviour(VersionedFeature.PAYMENT_ATTEMPTS.sinceVersion()));
+
+    assertThat(apply(restore(plain, 0))).isEqualTo(malformed);
+    assertThat(apply(restore(attempted.withState(OrderState.OPEN, 1), 0))).isEqualTo(malformed);
+    assertThat(apply(restore(attempted, 0))).isEqualTo(new StatusChanged(0));
+    assertThat(restored.order(event, "later").withDeadline(0)).isEqualTo(attempted.withDeadline(0));
+    restored.shard.engine.verify();
   }
 
   private OrderView sell(OrderFixture seller, String order, long token, int seat) {

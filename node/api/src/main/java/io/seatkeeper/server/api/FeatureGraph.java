@@ -299,7 +299,12 @@ final class FeatureGraph {
                 cells.replicator()));
     register(
         new RestoreFeature(
-            context, orders.orders(), mails.notifications(), mails.abandonedMails()));
+            context,
+            orders.orders(),
+            orders.paymentOrders(),
+            orders.paymentProcessor(),
+            mails.notifications(),
+            mails.abandonedMails()));
     StaffFeature staff =
         register(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
     register(new NodeFeature(context, keys, condition, staff.login()));

@@ -87,7 +87,9 @@ final class RestoreRules {
       throw ModelRejection.of(Rejection.MALFORMED_COMMAND, "order");
     }
     ModelRejection.throwIf(
-        List.of(OrderState.OPEN, OrderState.FAILED, OrderState.EXPIRED).contains(order.state())
+        order.state() == OrderState.OPEN
+            || (List.of(OrderState.FAILED, OrderState.EXPIRED).contains(order.state())
+                && (shard.behaviourVersion < 29 || order.annotations().attempt().isNone()))
             || !order.group().equals(home.group())
             || !order.workspace().equals(home.workspace())
             || buyers.put(order.reference(), order.buyer()) != null,

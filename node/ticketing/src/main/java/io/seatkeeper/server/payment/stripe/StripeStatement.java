@@ -3,10 +3,15 @@ package io.seatkeeper.server.payment.stripe;
 import com.stripe.exception.StripeException;
 import com.stripe.model.PaymentIntent;
 import com.stripe.model.Refund;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentClock;
+import io.seatkeeper.server.payment.PaymentProvider.ListedAttempt;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,17 +20,20 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Lists what Stripe has captured and refunded for orders. Only reads. */
+/** Lists what Stripe has captured, refunded or may still take for orders. Only reads. */
 public final class StripeStatement {
   /** An authorisation can be captured for a week. */
   private static final Duration CAPTURED_WITHIN = Duration.ofDays(7);
 
   /**
-   * A captured payment. Amounts are in minor units.
+   * A payment. Amounts are in minor units.
    *
    * @param refunded including refunds that are under way
+   * @param method its API name; empty for a card
+   * @param pending whether it may still be paid at a bank or wallet; otherwise it is captured
    */
   public record ProviderPayment(
       OrderName order,
@@ -33,7 +41,9 @@ public final class StripeStatement {
       Instant created,
       String currency,
       long amount,
-      long refunded) {}
+      long refunded,
+      String method,
+      boolean pending) {}
 
   private StripeStatement() {}
 
@@ -67,7 +77,7 @@ public final class StripeStatement {
       throws StripeException, InterruptedException {
     Instant from = since.minus(CAPTURED_WITHIN);
     Map<String, PaymentIntent> intents = new LinkedHashMap<>();
-    client.paymentsSince(from).forEach(intent -> intents.put(intent.getId(), intent));
+    client.paymentsWithMethods(from, null).forEach(intent -> intents.put(intent.getId(), intent));
     Map<String, List<Refund>> refunds =
         client.refundsSince(from).stream()
             .filter(refund -> refund.getPaymentIntent() != null)
@@ -76,14 +86,20 @@ public final class StripeStatement {
                     Refund::getPaymentIntent, LinkedHashMap::new, Collectors.toList()));
     for (Map.Entry<String, List<Refund>> ofPayment : refunds.entrySet()) {
       if (!intents.containsKey(ofPayment.getKey())) {
-        intents.put(ofPayment.getKey(), client.fetchPayment(ofPayment.getKey()));
+        PaymentIntent older = client.fetchPayment(ofPayment.getKey());
+        boolean hasMethod =
+            StaleAuthorisationSweep.orderNameOf(older) != null
+                && older.getPaymentMethodTypes().size() > 1;
+        intents.put(
+            older.getId(), hasMethod ? client.fetchPaymentWithMethod(older.getId()) : older);
         ofPayment.setValue(client.listRefunds(ofPayment.getKey()));
       }
     }
     List<ProviderPayment> payments = new ArrayList<>();
     for (PaymentIntent intent : intents.values()) {
       OrderName order = StaleAuthorisationSweep.orderNameOf(intent);
-      if (order != null && intent.getStatus().equals("succeeded")) {
+      boolean captured = intent.getStatus().equals("succeeded");
+      if (order != null && (captured || isLiveAttempt(intent))) {
         String currency = intent.getCurrency().toUpperCase(Locale.ROOT);
         long refunded =
             refunds.getOrDefault(intent.getId(), List.of()).stream()
@@ -98,9 +114,53 @@ public final class StripeStatement {
                 Instant.ofEpochSecond(intent.getCreated()),
                 currency,
                 StripeAmount.toMinorUnits(currency, intent.getAmount()),
-                refunded));
+                refunded,
+                methodOf(intent),
+                !captured));
       }
     }
     return payments;
+  }
+
+  static List<ListedAttempt> attemptsBetween(
+      StripeApiClient client, Mode mode, Instant from, Instant to)
+      throws StripeException, InterruptedException {
+    List<ListedAttempt> attempts = new ArrayList<>();
+    for (PaymentIntent intent : client.paymentsWithMethods(from, to)) {
+      OrderName order = StaleAuthorisationSweep.orderNameOf(intent);
+      if (order != null && isLiveAttempt(intent)) {
+        String currency = intent.getCurrency().toUpperCase(Locale.ROOT);
+        Charge charge =
+            new Charge(
+                order,
+                mode,
+                intent.getMetadata().getOrDefault(StripeApiClient.PAYMENT, ""),
+                currency,
+                StripeAmount.toMinorUnits(currency, intent.getAmount()),
+                intent.getId(),
+                0);
+        attempts.add(
+            new ListedAttempt(
+                charge, new PaymentAttempt(intent.getId(), methodOf(intent)), returnUrlOf(intent)));
+      }
+    }
+    return attempts;
+  }
+
+  /** A refused payment has no method any more. */
+  private static boolean isLiveAttempt(PaymentIntent intent) {
+    return !methodOf(intent).isEmpty() && !intent.getStatus().equals("canceled");
+  }
+
+  private static String methodOf(PaymentIntent intent) {
+    var used = intent.getPaymentMethodObject();
+    return used == null || PaymentMethod.fromApiName(used.getType()) == null ? "" : used.getType();
+  }
+
+  private static String returnUrlOf(PaymentIntent intent) {
+    return Optional.ofNullable(intent.getNextAction())
+        .map(PaymentIntent.NextAction::getRedirectToUrl)
+        .map(PaymentIntent.NextAction.RedirectToUrl::getReturnUrl)
+        .orElse("");
   }
 }

@@ -174,6 +174,7 @@ public final class ClusterRestore {
         events.recreateIfMissing(event);
       }
     }
+    new LaterAttempts(cluster, later, events).carryOver(restored);
     new LaterFacts(cluster, later, end.catalogue(), events).carryOver(differences);
     List<LaterWaitingList> waitingLists = LaterWaitingList.closeAll(cluster, restored, later);
     new LaterSalePlan(cluster, end, later, events, series).store(differences);

@@ -15,6 +15,8 @@ import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.payment.method.OrderPayment;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeStatement.ProviderPayment;
 import io.seatkeeper.server.ticketing.personaldata.BackupBuyerReader;
@@ -55,7 +57,8 @@ public final class LaterSalesReport {
     "state_before",
     "returned",
     "paid",
-    "refunded"
+    "refunded",
+    "method"
   };
 
   private final BackupContents start;
@@ -140,10 +143,15 @@ public final class LaterSalesReport {
         .cell(stateName(difference.before()))
         .cell(placeLabels(difference, place -> place.before() - place.after()));
     if (order == null) {
-      table.cell("").cell("").endRow();
+      table.cell("").cell("").cell("").endRow();
     } else {
       int digits = PriceBodies.currencyDecimals(order.currency());
-      table.amountCell(order.totalPaid(), digits).amountCell(order.refunded(), digits).endRow();
+      PaymentMethod method = OrderPayment.methodOf(order);
+      table
+          .amountCell(order.totalPaid(), digits)
+          .amountCell(order.refunded(), digits)
+          .cell(method == null ? "" : method.apiName())
+          .endRow();
     }
   }
 
@@ -183,13 +191,14 @@ public final class LaterSalesReport {
         .timeCell(order == null ? payment.created().toEpochMilli() : order.openedWallMillis());
     addBuyer(table, home == null ? null : home.event(), reference);
     table
-        .cell(payment.refunded() > refunded ? "refunded" : "paid")
+        .cell(payment.pending() ? "pending" : payment.refunded() > refunded ? "refunded" : "paid")
         .cell("provider")
         .cell(stateName(order))
         .cell(stateName(order == null ? null : SaleDifference.findOrder(restored, order)))
         .cell("")
-        .amountCell(payment.amount(), digits)
+        .amountCell(payment.pending() ? 0 : payment.amount(), digits)
         .amountCell(payment.refunded(), digits)
+        .cell(payment.method())
         .endRow();
   }
 

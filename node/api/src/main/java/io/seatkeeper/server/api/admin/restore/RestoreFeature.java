@@ -7,12 +7,16 @@ import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mails.AbandonedMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.payment.PaymentOrderAccess;
+import io.seatkeeper.server.payment.PaymentProcessor;
 
-/** The routes and metrics of a restored cluster. */
+/** The routes, tasks and metrics of a restored cluster. */
 public final class RestoreFeature extends ApiFeature {
   public RestoreFeature(
       ApiContext context,
       OrderService orders,
+      PaymentOrderAccess paymentOrders,
+      PaymentProcessor payments,
       NotificationService notifications,
       AbandonedMails abandonedMails) {
     Restores restores = context.restores();
@@ -45,6 +49,15 @@ public final class RestoreFeature extends ApiFeature {
                 context.catalogue().read(ShardView::workspaces).stream()
                     .mapToLong(each -> restores.laterSales().listPending(each.workspace()).count())
                     .sum());
+    schedule(
+        new RestoredAttemptSweep(
+                context.catalogue(),
+                restores,
+                context.payments().providers(),
+                orders,
+                paymentOrders,
+                payments)
+            ::start);
     addMoveParticipant(context.restores().laterSales());
   }
 }

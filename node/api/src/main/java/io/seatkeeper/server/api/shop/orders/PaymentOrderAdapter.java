@@ -45,7 +45,17 @@ record PaymentOrderAdapter(OrderService orders, Restores restores, EventHomes ho
 
   @Override
   public boolean allowsLateBooking(OrderName name) {
-    return orders.hooks().allowsLateBooking(findEvent(name), name.reference());
+    return !predatesRestore(name)
+        && orders.hooks().allowsLateBooking(findEvent(name), name.reference());
+  }
+
+  /** After the backup's end, its seats may have been sold, or its payment refunded. */
+  private boolean predatesRestore(OrderName name) {
+    Restores.StoredRestore latest = restores.latest();
+    OrderContext ordered = find(name);
+    return latest != null
+        && ordered != null
+        && ordered.order().openedWallMillis() <= latest.restore().restoredMillis();
   }
 
   @Override

@@ -61,7 +61,7 @@ class LaterSalesTest {
         .first()
         .isEqualTo(
             "event,order,places,total,currency,payment,opened,name,mail,"
-                + "change,source,state,state_before,returned,paid,refunded");
+                + "change,source,state,state_before,returned,paid,refunded,method");
     assertThat(table.toString(UTF_8).lines().skip(1))
         .satisfiesExactly(
             row ->
@@ -69,11 +69,11 @@ class LaterSalesTest {
                     .startsWith("gala," + later.order() + ",Stalls-A-2; Stalls-A-3,134.00,EUR,")
                     .endsWith(
                         "Z,\"'=Zoë,"
-                            + " \"\"Z\"\"\",buyer@example.org,sold,backup,captured,,,134.00,0.00"),
+                            + " \"\"Z\"\"\",buyer@example.org,sold,backup,captured,,,134.00,0.00,"),
             row ->
                 assertThat(row)
                     .startsWith("over," + deleted.order() + ",Stalls-A-1,67.50,EUR,")
-                    .endsWith("Z,Bob,buyer@example.org,sold,backup,captured,,,67.50,0.00"));
+                    .endsWith("Z,Bob,buyer@example.org,sold,backup,captured,,,67.50,0.00,"));
   }
 
   @Test
@@ -133,13 +133,13 @@ class LaterSalesTest {
       stripe.add(payment(paid.order(), "transfer", 0));
       stripe.add(payment(open.order(), "pi_1", 0));
       stripe.add(payment("UNKNOWN", "pi_2", 0));
-      expected.put(refunded.order(), "|refunded,backup,refunded,captured,Stalls-A-2,67.50,67.50");
+      expected.put(refunded.order(), "|refunded,backup,refunded,captured,Stalls-A-2,67.50,67.50,");
       expected.put(
-          moved.order(), "Stalls-A-5|moved,backup,captured,captured,Stalls-A-3,67.50,0.00");
-      expected.put(paid.order(), "|paid,backup,captured,confirmed,,67.50,0.00");
-      expected.put(unchanged.order(), "|refunded,provider,captured,captured,,67.50,10.00");
-      expected.put(open.order(), "Stalls-A-6|paid,provider,open,,,67.50,0.00");
-      expected.put("UNKNOWN", "|paid,provider,,,,67.50,0.00");
+          moved.order(), "Stalls-A-5|moved,backup,captured,captured,Stalls-A-3,67.50,0.00,");
+      expected.put(paid.order(), "|paid,backup,captured,confirmed,,67.50,0.00,");
+      expected.put(unchanged.order(), "|refunded,provider,captured,captured,,67.50,10.00,");
+      expected.put(open.order(), "Stalls-A-6|paid,provider,open,,,67.50,0.00,");
+      expected.put("UNKNOWN", "|paid,provider,,,,67.50,0.00,");
     }
 
     ByteArrayOutputStream table = new ByteArrayOutputStream();
@@ -157,7 +157,7 @@ class LaterSalesTest {
 
   private static ProviderPayment payment(String order, String payment, long refunded) {
     return new ProviderPayment(
-        new OrderName("gala", order), payment, Instant.EPOCH, "EUR", 6750, refunded);
+        new OrderName("gala", order), payment, Instant.EPOCH, "EUR", 6750, refunded, "", false);
   }
 
   private static Path only(Path folder) throws IOException {
