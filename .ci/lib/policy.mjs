@@ -83,6 +83,7 @@ export const SEED_BLOCKS = [
   { name: 'seeds/backup-damage', of: 'runtime/BackupDamageTest', method: 'shouldRestoreEverythingOrReportTheLoss', option: '-Dseatkeeper.seeds=2000' },
   { name: 'seeds/api-model-1', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },
   { name: 'seeds/cell-model', of: 'system-tests/CellModelTest', method: 'shouldGiveTheSameAnswersAsOneCell', option: '-Dseatkeeper.model.seeds=10' },
+  { name: 'seeds/payment-model', of: 'system-tests/PaymentModelTest', method: 'shouldEndEveryCapturedPaymentInTicketsOrARefund', option: '-Dseatkeeper.model.seeds=300' },
   { name: 'seeds/api-model-2', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },
 ];
 

@@ -24,6 +24,7 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -59,6 +60,7 @@ final class ModelNode implements AutoCloseable {
 
   final List<Workspace> workspaces = new ArrayList<>();
   final TestMailServer post = TestMailServer.open();
+  final RedirectingProvider provider;
 
   /** The changes that the shop has accepted, by the path that they were sent to. */
   final Map<String, Queue<JsonObject>> delivered = new ConcurrentHashMap<>();
@@ -105,7 +107,8 @@ final class ModelNode implements AutoCloseable {
     try (ClusterSetup setup = new ClusterSetup(config.node())) {
       setup.init(shards);
     }
-    payments = PaymentSettings.builtIn(config.node().time());
+    provider = new RedirectingProvider(time);
+    payments = PaymentSettings.with(new Providers(provider, null));
     server = TestServer.start(config, payments);
     backUp(server);
     WorkspaceKeys other = WorkspaceKeys.random("other", Mode.TEST, new SecureRandom());

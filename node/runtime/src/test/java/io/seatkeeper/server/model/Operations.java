@@ -47,6 +47,7 @@ final class Operations {
           new Operation("authorise", 4, Payments::authorise),
           new Operation("capture", 8, Payments::capture),
           new Operation("card", 6, Payments::card),
+          new Operation("abandon redirect", 2, Redirects::abandon),
           new Operation("reserve", 6, Payments::reserve),
           new Operation("extend", 3, Payments::extend),
           new Operation("pay earlier total", 3, Payments::payEarlierTotal),

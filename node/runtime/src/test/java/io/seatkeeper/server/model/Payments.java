@@ -65,15 +65,19 @@ final class Payments {
     run.order(Payments::takesCard).ifPresent(order -> payByCard(run, order));
   }
 
-  private static boolean takesCard(Order order) {
+  static boolean takesCard(Order order) {
     return !order.event.workspace.isLive()
         && SaleConditions.hasUsualPayments(order.event)
         && (order.is(Stage.OPEN) ? !order.free : order.byCard && order.owed() > 0);
   }
 
   private static boolean payByCard(Run run, Order order) {
-    if (!BuyerRules.pay(
-        run, order, JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242")))) {
+    boolean paid =
+        order.is(Stage.OPEN) && run.random.nextInt(3) == 0
+            ? Redirects.pay(run, order)
+            : BuyerRules.pay(
+                run, order, JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242")));
+    if (!paid) {
       return false;
     }
     if (order.byCard) {
@@ -156,7 +160,7 @@ final class Payments {
   }
 
   /** The seats of a failed order stay with its hold token. */
-  private static void release(Run run, Order order) {
+  static void release(Run run, Order order) {
     // The orders of a basket share their token.
     if (run.ledger.orders.stream().filter(other -> other.token.equals(order.token)).count() == 1) {
       run.change(

@@ -31,6 +31,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           Map.entry("authorise", List.of("order")),
           Map.entry("capture", List.of("order")),
           Map.entry("card", List.of("order")),
+          Map.entry("abandon redirect", List.of("order")),
           Map.entry("reserve", List.of("order")),
           Map.entry("extend", List.of("order", "reserve")),
           Map.entry("end", List.of("order", "authorise", "order")),
