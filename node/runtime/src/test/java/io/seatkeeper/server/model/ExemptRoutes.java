@@ -24,7 +24,6 @@ final class ExemptRoutes {
           "DELETE /v1/connections/mail",
           "PUT /v1/connections/cards",
           "DELETE /v1/connections/cards",
-          "PUT /v1/payment-methods",
           "PUT /v1/connections/address",
           "POST /v1/connections/mail/tests",
           "POST /v1/connections/cards/tests",

@@ -4,6 +4,7 @@ import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.server.payment.method.MerchantAccount;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -68,6 +69,27 @@ public interface PaymentProvider {
    * Passes on the attempt that an order has recorded, so that {@link #find} knows it on any node.
    */
   default void resumeAttempt(Charge charge, PaymentAttempt attempt) {}
+
+  /**
+   * Lists the attempts of a period that have taken money or still may, including those of other
+   * installations on the same account. A restored cluster looks for those that it has lost.
+   */
+  default List<ListedAttempt> listAttempts(Instant from, Instant to) throws InterruptedException {
+    return List.of();
+  }
+
+  /**
+   * An attempt as the provider knows it.
+   *
+   * @param returnUrl where the bank sends the buyer; empty unless the payment awaits its buyer
+   */
+  record ListedAttempt(Charge charge, PaymentAttempt attempt, String returnUrl) {
+    /** Keeps the order key in the URL out of logs. */
+    @Override
+    public String toString() {
+      return attempt.toString();
+    }
+  }
 
   /**
    * Captures the authorised amount. If the capture is declined, the authorisation is over, and from

@@ -16,6 +16,7 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.payment.PaymentSettings;
@@ -46,6 +47,7 @@ final class PaymentCluster implements AutoCloseable {
   private static final StripeKeys KEYS =
       new StripeKeys("sk_test_standin", "pk_test_standin", List.of(SECRET));
 
+  final TestMailServer post = TestMailServer.open();
   final FakeStripeServer stripe = new FakeStripeServer(KEYS.secret());
   final StripeSettings settings =
       StripeSettings.of(KEYS)
@@ -75,6 +77,7 @@ final class PaymentCluster implements AutoCloseable {
     seedAddress = nodes.isEmpty() ? address : seedAddress;
     Path data = directory.resolve(name + "-" + restores);
     return TestServer.config(data)
+        .withMail(post.settings("https://tickets.example"))
         .withNode(
             TestServer.stableMember(data, ClusterConfig.of(name, address, List.of(seedAddress)))
                 .withTime(time));
@@ -227,5 +230,6 @@ final class PaymentCluster implements AutoCloseable {
   public void close() {
     nodes.forEach(TestServer::close);
     stripe.close();
+    post.close();
   }
 }

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * What the buyers of one event and their banks have seen, and what the nodes therefore owe them.
  */
 final class PaymentLedger {
+  static final Map<String, String> SOURCE = Map.of("ref", "poster");
+
   final List<Checkout> checkouts = new ArrayList<>();
 
   private final PaymentCluster cluster;
@@ -220,10 +222,22 @@ final class PaymentLedger {
                 .getString("method", "card"),
             checkout.method);
       }
+      Fault.requireEqual(
+          "an order keeps its source", order.json().getOrDefault("source", ""), SOURCE);
       if (tickets) {
         checkTickets(checkout);
+      } else if (state.equals("refunded") && !checkout.cancelled) {
+        Fault.require("a buyer is told of a late refund", wasToldOfRefund(checkout), shown);
       }
     }
+  }
+
+  private boolean wasToldOfRefund(Checkout checkout) {
+    return cluster.post.emailsTo(checkout.buyer).stream()
+        .anyMatch(
+            mail ->
+                mail.subject().startsWith("Your payment arrived too late")
+                    && mail.text("text/plain").contains(checkout.reference));
   }
 
   private void checkTickets(Checkout checkout) {

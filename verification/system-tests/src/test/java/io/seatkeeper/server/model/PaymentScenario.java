@@ -168,7 +168,7 @@ final class PaymentScenario {
             "POST",
             holds ? "/holds" : "/orders",
             cluster.leader().publicKey(),
-            holds ? body.put("objects", seats) : body);
+            holds ? body.put("objects", seats) : body.put("source", PaymentLedger.SOURCE));
     if (response.status() >= 400) {
       shopper.startAgain();
     } else if (holds) {

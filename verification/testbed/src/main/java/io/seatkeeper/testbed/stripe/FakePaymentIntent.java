@@ -91,8 +91,12 @@ final class FakePaymentIntent {
   }
 
   private Map<String, Object> nextAction() {
-    return redirects()
-        ? Map.of("type", "redirect_to_url", "redirect_to_url", Map.of("url", bankUrl))
+    return token != null && token.redirects()
+        ? Map.of(
+            "type",
+            "redirect_to_url",
+            "redirect_to_url",
+            Map.of("url", bankUrl, "return_url", token.returnUrl()))
         : Map.of("type", "use_stripe_sdk");
   }
 }

@@ -119,10 +119,24 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** The same for one method of a form that offers others beside cards. */
   public String token(String method, List<String> offered, FakeStripeCard behaviour) {
+    return token(method, offered, behaviour, url());
+  }
+
+  /** The same with the page to which the bank returns the buyer. */
+  public String token(
+      String method, List<String> offered, FakeStripeCard behaviour, String returnUrl) {
     List<String> types = new ArrayList<>(offered);
     types.addFirst("card");
     return account.createToken(
-        new FakeConfirmationToken(method, behaviour, types, "automatic", url()));
+        new FakeConfirmationToken(method, behaviour, types, "automatic", returnUrl));
+  }
+
+  /** Whether the buyer can still approve the payment with this client secret. */
+  public boolean awaitsBuyer(String secret) {
+    synchronized (account) {
+      FakePaymentIntent intent = account.withSecret(secret);
+      return intent != null && intent.isOneOf("requires_action");
+    }
   }
 
   /**

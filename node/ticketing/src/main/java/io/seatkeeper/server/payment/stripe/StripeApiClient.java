@@ -379,11 +379,33 @@ final class StripeApiClient {
 
   /** All payments that were created since a time. Unlike a search, a list is never behind. */
   List<PaymentIntent> paymentsSince(Instant since) throws StripeException, InterruptedException {
+    return listPayments(since, null, List.of());
+  }
+
+  /** The same with their methods, which a key for cards alone may not be permitted to read. */
+  List<PaymentIntent> paymentsWithMethods(Instant from, @Nullable Instant to)
+      throws StripeException, InterruptedException {
+    List<PaymentIntent> plain = listPayments(from, to, List.of());
+    boolean needed =
+        plain.stream()
+            .anyMatch(
+                intent ->
+                    StaleAuthorisationSweep.orderNameOf(intent) != null
+                        && intent.getPaymentMethodTypes().size() > 1);
+    return needed ? listPayments(from, to, List.of("data." + METHOD)) : plain;
+  }
+
+  private List<PaymentIntent> listPayments(Instant from, @Nullable Instant to, List<String> expand)
+      throws StripeException, InterruptedException {
     PaymentIntentListParams.Builder params =
         PaymentIntentListParams.builder()
             .setCreated(
-                PaymentIntentListParams.Created.builder().setGte(since.getEpochSecond()).build())
+                PaymentIntentListParams.Created.builder()
+                    .setGte(from.getEpochSecond())
+                    .setLte(to == null ? null : to.getEpochSecond())
+                    .build())
             .setLimit(PAGE);
+    expand.forEach(params::addExpand);
     return fetchAllPages(after -> () -> intents.list(params.setStartingAfter(after).build()));
   }
 

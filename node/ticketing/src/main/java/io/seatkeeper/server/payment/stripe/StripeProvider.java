@@ -29,6 +29,7 @@ import io.seatkeeper.server.payment.method.MerchantAccount;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -195,6 +196,15 @@ public final class StripeProvider implements PaymentProvider {
   @Override
   public void resumeAttempt(Charge charge, PaymentAttempt attempt) {
     cache.putAttempt(charge.name(), attempt);
+  }
+
+  @Override
+  public List<ListedAttempt> listAttempts(Instant from, Instant to) throws InterruptedException {
+    try {
+      return StripeStatement.attemptsBetween(client, mode, from, to);
+    } catch (StripeException e) {
+      throw new UnansweredException("Stripe: " + e.getCode() + ".", e);
+    }
   }
 
   @Override

@@ -29,6 +29,7 @@ import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.RefundProgress;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -365,7 +366,7 @@ public final class OrderOperations {
     if (later.state() == OrderState.FAILED) {
       return new FailOrder(event, open.reference());
     }
-    if (later.payment().isEmpty() && !later.state().isBooked()) {
+    if ((later.payment().isEmpty() && !later.state().isBooked()) || OrderPayment.isLate(later)) {
       return new CancelOrder(event, open.reference());
     }
     return new ConfirmOrder(event, open.reference(), open.isFree() ? "" : payment);
