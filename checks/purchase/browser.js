@@ -30,6 +30,7 @@ Object.defineProperties(globalThis, {
   localStorage: { get: () => page().shared },
 });
 Object.assign(globalThis, {
+  location: { search: '' },
   addEventListener: (name, listener) => page().events.addEventListener(name, listener),
   fetch: (address, options) => page().fetch(address, options),
   setTimeout: (action, millis) => page().tab.browser.later(page(), action, millis),

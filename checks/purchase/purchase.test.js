@@ -381,3 +381,36 @@ describe('a dead network', () => {
     assert.equal(buyer.tab.state, 'paid');
   });
 });
+
+describe("a link's source", () => {
+  const UNKNOWN = { status: 400, body: { code: 'FIELD_UNKNOWN', pointer: '/source' } };
+  const REUSED = { status: 422, body: { code: 'REQUEST_KEY_REUSED' } };
+  const SOURCE = { utm_source: 'news', ref: 'poster' };
+
+  /** Buys from a node that first gives some rejections, and returns the source of each request. */
+  async function sourcesSent(test, ...rejections) {
+    const { node, browser, tab } = await buyerIn('choosing');
+    globalThis.location.search = `?utm_source=news&ref=poster&code=secret&utm_term=${'x'.repeat(501)}`;
+    test.after(() => (globalThis.location.search = ''));
+    const answer = node.answer.bind(node);
+    const { mock } = test.mock.method(node, 'answer', (...request) => (request[1].endsWith('/purchases') && rejections.shift()) || answer(...request));
+
+    await tab.do(buyChosen);
+    await browser.wait(AWHILE_MILLIS);
+
+    assert.equal(tab.state, 'paying');
+    return mock.calls.filter((call) => call.arguments[1].endsWith('/purchases')).map((call) => call.arguments[2].source);
+  }
+
+  it('should be sent with the order', async (test) => {
+    assert.deepEqual(await sourcesSent(test), [SOURCE]);
+  });
+
+  it('should be left out for an older node', async (test) => {
+    assert.deepEqual(await sourcesSent(test, UNKNOWN), [SOURCE, undefined]);
+  });
+
+  it('should be sent again when a newer node has opened the order with it', async (test) => {
+    assert.deepEqual(await sourcesSent(test, UNKNOWN, REUSED), [SOURCE, undefined, SOURCE]);
+  });
+});

@@ -8,7 +8,7 @@ import { office, tiles } from './office-style.js';
 import { orderTable, tableStyle } from './order-table.js';
 import './overview-attention.js';
 import './overview-checklist.js';
-import { formatTotal, readSales, renderMeter, renderTrend, renderTypes, salesOn, salesStyle, todayIn, totalsOf } from './overview-sales.js';
+import { formatTotal, readSales, renderMeter, renderSources, renderTrend, renderTypes, salesOn, salesStyle, todayIn, totalsOf } from './overview-sales.js';
 import './overview-share.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
@@ -146,6 +146,7 @@ export class OfficeOverview extends OfficePart {
       <div class="line ends"><h2>${title}</h2><a href=${eventPlace(event, page)}>${link}</a></div>${content}</section>`;
     return html`${sales.items.length > 0 ? card(text('days.title'), 'reports', text('overview.allDays'), renderTrend(sales, todayIn(zone))) : nothing}
       ${sales.ticketTypes?.length ? card(text('overview.types'), 'prices', text('tab.prices'), renderTypes(sales.ticketTypes)) : nothing}
+      ${sales.sources?.length ? card(text('overview.sources'), 'reports', text('tab.reports'), renderSources(sales.sources)) : nothing}
       ${card(text('overview.recent'), 'orders', text('overview.allOrders'), recent.items.length === 0 ? html`<p class="hint">${text('overview.noOrders')}</p>`
         : html`<div class="scroll">${orderTable(recent.items, { zone, event, names: recent.buyers, evenings: this.desk.names })}</div>`)}`;
   }

@@ -36,6 +36,7 @@ export function renderPayment(order, zone) {
       ${paymentMethod?.refundableUntil && order.state !== 'refunded' ? html`<dt>${text('refundableUntil')}</dt><dd>${when(paymentMethod.refundableUntil, zone)}</dd>` : nothing}
       ${code ? html`<dt>${text('code')}</dt><dd id="code"><code>${code}</code>${saved ? ` · ${text('savedBy', { amount: pricesOf(order)(saved) })}` : ''}</dd>` : nothing}
       ${reference ? html`<dt>${text('shopReference')}</dt><dd id="shop-reference"><code>${reference}</code></dd>` : nothing}
+      ${order.source ? html`<dt>${text('source')}</dt><dd id="source">${Object.entries(order.source).map(([name, value]) => html`<div><code>${name}</code> ${value}</div>`)}</dd>` : nothing}
       ${buyer && !buyer.startsWith('token:') ? html`<dt>${text('buyer')}</dt><dd><code>${buyer}</code></dd>` : nothing}
       ${order.failedRefunds?.map((refund) => html`<dt>${text('refund')}</dt><dd>${text('cameBack')}: <code>${refund}</code></dd>`)}</dl></section>`;
 }

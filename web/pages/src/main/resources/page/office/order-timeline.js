@@ -92,7 +92,7 @@ function orderChange(order, { what, total }, previous, moved) {
   }
   if (previous?.what === what) {
     const repriced = total !== previous.total;
-    return moved || repriced || ['open', 'confirmed'].includes(state) ? { title: text('orderChanged'), note: repriced ? text('timeline.newTotal', { amount }) : '' } : settlement;
+    return moved || repriced || ['open', 'confirmed', 'failed', 'expired'].includes(state) ? { title: text('orderChanged'), note: repriced ? text('timeline.newTotal', { amount }) : '' } : settlement;
   }
   switch (state) {
     case 'open': return { title: text('timeline.created') };

@@ -6,7 +6,7 @@ import { toLocal } from './office-time.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
 
-/** An event's sales by day and by ticket type. */
+/** An event's sales by day, by ticket type and by source. */
 
 const text = textsOf('office');
 
@@ -17,7 +17,8 @@ const TREND_DAYS = 28;
  * @typedef {{amount: number, currency: string, currencyDigits: number}} Amount
  * @typedef {Amount & {day: string, tickets: number}} Day
  * @typedef {Amount & {name: string, tickets: number}} TypeSales
- * @typedef {{items: Day[], ticketTypes?: TypeSales[]}} Sales
+ * @typedef {Amount & {kind: string, source: string, tickets: number}} SourceSales
+ * @typedef {{items: Day[], ticketTypes?: TypeSales[], sources?: SourceSales[]}} Sales
  * @typedef {{currency: string, currencyDigits: number, open: number, authorised: number, captured: number, refundDue: number, refunded: number, kept?: number, owed?: number}} Totals
  * @typedef {{seats: number, booked: number, soldTwice: number, money: Totals, otherMoney?: Totals[]}} Figures
  */
@@ -29,8 +30,8 @@ export const salesStyle = css`
   .trend i { flex: 1; border-radius: 4px 4px 0 0; background: var(--accent); }
   .meter { height: 6px; margin-top: 6px; border-radius: 3px; background: var(--raised); overflow: hidden; }
   .meter i { display: block; height: 100%; background: var(--accent); }
-  #types :is(th, td):first-child { width: 100%; padding-left: 0; overflow-wrap: anywhere; }
-  #types :is(th, td):last-child { padding-right: 0; }
+  :is(#types, #sources) :is(th, td):first-child { width: 100%; padding-left: 0; overflow-wrap: anywhere; }
+  :is(#types, #sources) :is(th, td):last-child { padding-right: 0; }
 `;
 
 /**
@@ -112,8 +113,23 @@ export function renderTrend(sales, today) {
 
 /** @param {TypeSales[]} types */
 export function renderTypes(types) {
-  const all = types.reduce((sum, { tickets }) => sum + tickets, 0);
-  return html`<table id="types"><thead><tr><th>${text('overview.type')}</th><th class="number">${text('sold')}</th><th class="number">${text('days.amount')}</th></tr></thead>
-    <tbody>${types.map((type) => html`<tr><td>${type.name || text('days.tickets')}${renderMeter(type.tickets, all)}</td>
-      <td class="number">${number(type.tickets)}</td><td class="number">${formatAmounts([type]) || text('costsNothing')}</td></tr>`)}</tbody></table>`;
+  return renderShares('types', text('overview.type'), types);
+}
+
+/** @param {SourceSales[]} sources */
+export function renderSources(sources) {
+  const rows = sources.map((row) => ({ ...row, name: row.source || (row.kind === 'other' ? text('overview.otherSources') : text('overview.direct')) }));
+  return sources.some(({ source }) => source) ? renderShares('sources', text('overview.source'), rows) : html`<p class="hint">${text('overview.sourcesHint')}</p>`;
+}
+
+/**
+ * @param {string} id
+ * @param {string} heading
+ * @param {TypeSales[]} rows
+ */
+function renderShares(id, heading, rows) {
+  const all = rows.reduce((sum, { tickets }) => sum + tickets, 0);
+  return html`<table id=${id}><thead><tr><th>${heading}</th><th class="number">${text('sold')}</th><th class="number">${text('days.amount')}</th></tr></thead>
+    <tbody>${rows.map((row) => html`<tr><td>${row.name || text('days.tickets')}${renderMeter(row.tickets, all)}</td>
+      <td class="number">${number(row.tickets)}</td><td class="number">${formatAmounts([row]) || text('costsNothing')}</td></tr>`)}</tbody></table>`;
 }

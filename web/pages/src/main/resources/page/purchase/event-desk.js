@@ -1,5 +1,7 @@
 // @ts-check
-import { Desk, insist } from './shop-desk.js';
+import { Desk, Refusal, insist } from './shop-desk.js';
+
+const KEY_REUSED = 'REQUEST_KEY_REUSED';
 
 /** Where one visitor asks about one event. */
 export class EventDesk {
@@ -46,6 +48,25 @@ export class EventDesk {
    */
   ask(method, path, body, idempotencyKey) {
     return this.desk.ask(method, path, this.key, body, idempotencyKey);
+  }
+
+  /**
+   * Opens an order, without its source if that is rejected, as older nodes do. A reused key means that the request was
+   * carried out in its other form, and the response was lost.
+   * @param {string} path below the event's
+   * @param {{key: string, body: {holdToken?: string, source?: object}} | null} opening
+   */
+  openOrder(path, opening) {
+    const send = (/** @type {object | undefined} */ source) => this.ask('POST', this.base + path, { ...opening?.body, source }, opening?.key);
+    const source = opening?.body.source;
+    return send(source).catch((error) => {
+      if (!source || !(error.pointer?.startsWith('/source') || error.code === KEY_REUSED)) {
+        throw error;
+      }
+      return send(undefined).catch((next) => {
+        throw next.code === KEY_REUSED ? new Refusal(0) : next;
+      });
+    });
   }
 
   /**

@@ -4,6 +4,7 @@ import { EventDesk } from './event-desk.js';
 import { KeptBasket } from './kept-basket.js';
 import { KeptSeats } from './kept-seats.js';
 import { Lease } from './lease.js';
+import { linkSource } from './link-source.js';
 import { bestFirst } from './map-neighbours.js';
 import { namesOf } from './map-words.js';
 import { isPaid, pathWithKey } from './order-document.js';
@@ -298,7 +299,7 @@ export class Shop extends EventTarget {
 
   /** An order of all that is held, as the API asks for it. */
   get wish() {
-    return { holdToken: this.lease.token, items: this.basket.items(), ...this.terms.coded(), ...this.code.coded() };
+    return { holdToken: this.lease.token, items: this.basket.items(), ...this.terms.coded(), ...this.code.coded(), source: linkSource() };
   }
 
   checkOut() {

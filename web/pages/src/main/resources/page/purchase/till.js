@@ -122,11 +122,11 @@ export class Till {
   async finishOpening() {
     const { desk, opening } = this;
     if (opening?.holds) {
-      const purchase = await desk.ask('POST', `${desk.base}/purchases`, opening.body, opening.key);
+      const purchase = await desk.openOrder('/purchases', opening);
       this.listener.held(purchase);
       return purchase.order;
     }
-    return desk.ask('POST', `${desk.base}/orders`, opening?.body, opening?.key);
+    return desk.openOrder('/orders', opening);
   }
 
   dropOpening() {

@@ -1,4 +1,5 @@
 import { html, nothing, svg } from 'lit';
+import { withSource } from './link-source.js';
 import './show-about.js';
 import { namesOf } from './map-words.js';
 import { renderDoors } from './page-doors.js';
@@ -16,7 +17,7 @@ export function renderHouse(page) {
     ${page.admission ? renderHeaderImage() : nothing}
     <header>
       ${page.about?.show.picture && !page.admission ? html`<div class="thumbnail">${rest.parts?.renderThumbnail(page)}</div>` : nothing}
-      <div>${renderVenue(hasListing(page) ? html`<a id="all-events" href="/">${text('allEvents')}</a>` : '')}<h1>${page.title}</h1><show-about .event=${page.event} .house=${page.admission ? '' : page.chart?.name ?? ''} ?brief=${page.admission} @about=${({ detail }) => page.takeAbout(detail)}
+      <div>${renderVenue(hasListing(page) ? html`<a id="all-events" href=${withSource('/')}>${text('allEvents')}</a>` : '')}<h1>${page.title}</h1><show-about .event=${page.event} .house=${page.admission ? '' : page.chart?.name ?? ''} ?brief=${page.admission} @about=${({ detail }) => page.takeAbout(detail)}
         .later=${page.rest} .closed=${page.known && page.shop.sale.state === 'closed'} @called-off=${() => (page.calledOff = true)}></show-about></div>
       ${page.rivals > 0 ? page.needRest()?.renderPulse(page) : nothing}
     </header>

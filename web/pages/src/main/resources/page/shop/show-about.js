@@ -2,6 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { fetchEarly } from './early-answers.js';
 import { timeAt } from './formats.js';
+import { withSource } from './link-source.js';
 import { rest } from './page-parts.js';
 import { summaryOf } from './show-summary.js';
 import { textsOf } from './texts.js';
@@ -98,7 +99,7 @@ export class ShowAbout extends LitElement {
   renderDates(dates, more = nothing) {
     const day = { weekday: /** @type {const} */ ('short'), day: /** @type {const} */ ('numeric'), month: /** @type {const} */ ('short') };
     return dates.length === 0 ? nothing : html`<p class="dates">${text('otherDates')}: ${dates.map(({ event, startsAt, timeZone, soldOut }) => html`
-      <a href="/e/${encodeURIComponent(event)}">${timeAt(startsAt, timeZone || 'UTC', { ...day, hour: 'numeric', minute: '2-digit' })}${soldOut ? ` · ${text('dateSoldOut')}` : ''}</a>`)} ${more}</p>`;
+      <a href=${withSource(`/e/${encodeURIComponent(event)}`)}>${timeAt(startsAt, timeZone || 'UTC', { ...day, hour: 'numeric', minute: '2-digit' })}${soldOut ? ` · ${text('dateSoldOut')}` : ''}</a>`)} ${more}</p>`;
   }
 
   async open() {

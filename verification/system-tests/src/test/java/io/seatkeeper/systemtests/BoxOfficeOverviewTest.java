@@ -106,4 +106,30 @@ class BoxOfficeOverviewTest {
         .isEqualTo(clerk.find("#event-link").inputValue())
         .isEqualTo(server.url("/e/tempest"));
   }
+
+  @Test
+  void shouldFollowALinksSourceFromTheListingToTheOverview() {
+    try (PageVisitor buyer = new PageVisitor(browser, Look.LIGHT)) {
+      buyer
+          .page()
+          .navigate(
+              server.url("/?utm_source=%3Cb%3Enews&utm_campaign=spring&utm_term=ada@example.org"));
+      buyer.click("a.show");
+      buyer.click("#best");
+      buyer.find("#checkout").waitFor();
+      buyer.page().reload();
+      assertThat(buyer.find(".dates a").getAttribute("href")).endsWith("utm_campaign=spring");
+      buyer.click("#checkout");
+      buyer.click("#pay");
+      buyer.find("a.order").waitFor();
+    }
+
+    clerk.go("event/tempest");
+    assertThat(clerk.find("#sources tbody").innerText())
+        .containsSubsequence("<b>news", "2", "Direct", "3");
+    clerk.find(".orders a").first().click();
+    assertThat(clerk.find("#source").innerText())
+        .contains("<b>news", "spring")
+        .doesNotContain("ada");
+  }
 }

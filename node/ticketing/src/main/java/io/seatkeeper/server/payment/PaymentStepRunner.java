@@ -112,8 +112,10 @@ final class PaymentStepRunner {
 
   private OrderContext confirmLate(OrderName name, OrderContext expired)
       throws InterruptedException {
+    int codeLimit = orders.promoCodeLimit(name);
     if (orders.allowsLateBooking(name)
-        && log.submit(name, ConfirmExpiredOrder::new) instanceof Refused refused) {
+        && log.submit(name, (event, order) -> new ConfirmExpiredOrder(event, order, codeLimit))
+            instanceof Refused refused) {
       LOG.info("{} was paid after its expiry, and cannot have its places: {}", name, refused);
     }
     return Objects.requireNonNullElse(orders.findLatest(name), expired);

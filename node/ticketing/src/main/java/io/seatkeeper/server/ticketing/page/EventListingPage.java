@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.text.OrderSource;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.run.RunKeys;
 import java.time.Instant;
@@ -97,20 +98,26 @@ public final class EventListingPage {
     return (searchable ? searchForm(query, words) : "")
         + (shows.isEmpty()
             ? "<p role=\"status\">" + PageDocument.escape(words.text("shows.searchNone")) + "</p>"
-            : renderItems(shows, words))
+            : renderItems(shows, words, query.source()))
         + pageLinks(query, matching.size(), words);
   }
 
   private static String searchForm(EventListingQuery query, EventListingTexts words) {
     return """
     <form class="search" role="search" action="/"><input type="search" name="search" value="%s" \
-    maxlength="%d" aria-label="%3$s" placeholder="%3$s"><button>%4$s</button></form>
+    maxlength="%d" aria-label="%3$s" placeholder="%3$s"><button>%4$s</button>%5$s</form>
     """
         .formatted(
             PageDocument.escape(query.search()),
             EventListingQuery.MAX_SEARCH_CHARACTERS,
             PageDocument.escape(words.text("shows.search")),
-            PageDocument.escape(words.text("shows.searchButton")));
+            PageDocument.escape(words.text("shows.searchButton")),
+            query.source().parameters().entrySet().stream()
+                .map(
+                    each ->
+                        "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
+                            .formatted(each.getKey(), PageDocument.escape(each.getValue())))
+                .collect(Collectors.joining()));
   }
 
   private static String pageLinks(EventListingQuery query, int events, EventListingTexts words) {
@@ -144,7 +151,7 @@ public final class EventListingPage {
   }
 
   private static String renderItems(
-      List<List<PublicEventListing>> productions, EventListingTexts showTexts) {
+      List<List<PublicEventListing>> productions, EventListingTexts showTexts, OrderSource source) {
     StringBuilder html = new StringBuilder();
     String month = "";
     for (List<PublicEventListing> dates : productions) {
@@ -157,12 +164,13 @@ public final class EventListingPage {
             .append("<ul>\n");
       }
       month = its;
-      html.append(renderCard(dates, showTexts));
+      html.append(renderCard(dates, showTexts, source));
     }
     return html.append(html.isEmpty() ? "" : "</ul>").toString();
   }
 
-  private static String renderCard(List<PublicEventListing> dates, EventListingTexts texts) {
+  private static String renderCard(
+      List<PublicEventListing> dates, EventListingTexts texts, OrderSource source) {
     PublicEventListing show = bestDate(dates);
     PublicEventListing cheapest =
         dates.stream()
@@ -183,7 +191,7 @@ public final class EventListingPage {
     <span class="sale"><b%s>%s</b> %s</span></span></a>%s</li>
     """
         .formatted(
-            PageDocument.escape(eventPath(show)),
+            PageDocument.escape(source.appendTo(eventPath(show))),
             picture,
             PageDocument.escape(texts.formatDates(dates)),
             PageDocument.escape(show.name()),
@@ -191,7 +199,7 @@ public final class EventListingPage {
             show.sale() == PublicEventListing.Sale.ON_SALE ? " class=\"open\"" : "",
             PageDocument.escape(texts.saleStatus(show)),
             PageDocument.escape(texts.lowestPrice(cheapest)),
-            dates.size() == 1 ? "" : renderDates(dates, show, texts));
+            dates.size() == 1 ? "" : renderDates(dates, show, texts, source));
   }
 
   /** The date that a card leads to: the first of those with the best chance of a ticket. */
@@ -210,7 +218,10 @@ public final class EventListingPage {
   }
 
   private static String renderDates(
-      List<PublicEventListing> dates, PublicEventListing card, EventListingTexts texts) {
+      List<PublicEventListing> dates,
+      PublicEventListing card,
+      EventListingTexts texts,
+      OrderSource source) {
     List<Function<PublicEventListing, String>> notes = new ArrayList<>(DETAILS);
     notes.removeIf(fact -> !varies(dates, fact));
     String status = texts.saleStatus(card);
@@ -219,7 +230,7 @@ public final class EventListingPage {
       notes.add(texts::lowestPrice);
     }
     List<String> links =
-        dates.stream().map(date -> renderDate(date, spans(date, notes), texts)).toList();
+        dates.stream().map(date -> renderDate(date, spans(date, notes), texts, source)).toList();
     int open = Math.min(links.size(), MAX_OPEN_DATES);
     String first = "<ul class=\"dates\">" + String.join("", links.subList(0, open)) + "</ul>";
     return open == links.size()
@@ -232,12 +243,13 @@ public final class EventListingPage {
                 String.join("", links.subList(open, links.size())));
   }
 
-  private static String renderDate(PublicEventListing date, String notes, EventListingTexts texts) {
+  private static String renderDate(
+      PublicEventListing date, String notes, EventListingTexts texts, OrderSource source) {
     Instant starts = date.starts();
     return "<li><a%s href=\"%s\"><b>%s</b> %s %s</a></li>"
         .formatted(
             date.sale() == PublicEventListing.Sale.ON_SALE ? "" : " class=\"unavailable\"",
-            PageDocument.escape(eventPath(date)),
+            PageDocument.escape(source.appendTo(eventPath(date))),
             PageDocument.escape(
                 starts == null
                     ? date.name()

@@ -3,19 +3,22 @@ package io.seatkeeper.server.ticketing.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.seatkeeper.server.text.OrderSource;
 import io.seatkeeper.server.text.SearchText;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A visitor's search and page in the public list. Whatever cannot be read counts as absent.
  *
  * @param page from 1
+ * @param source passed on by the list's links
  */
-record EventListingQuery(String search, int page) {
+record EventListingQuery(String search, int page, OrderSource source) {
   static final int PAGE_SIZE = 50;
   static final int MAX_SEARCH_CHARACTERS = 100;
 
@@ -27,9 +30,13 @@ record EventListingQuery(String search, int page) {
       String page = parameters.getOrDefault("page", List.of("")).getFirst();
       return new EventListingQuery(
           search.substring(0, Math.min(search.length(), MAX_SEARCH_CHARACTERS)),
-          page.matches("[1-9]\\d{0,5}") ? Integer.parseInt(page) : 1);
+          page.matches("[1-9]\\d{0,5}") ? Integer.parseInt(page) : 1,
+          OrderSource.sanitise(
+              parameters.entrySet().stream()
+                  .collect(
+                      Collectors.toMap(Map.Entry::getKey, each -> each.getValue().getLast()))));
     } catch (IllegalArgumentException _) {
-      return new EventListingQuery("", 1);
+      return new EventListingQuery("", 1, OrderSource.NONE);
     }
   }
 
@@ -45,7 +52,7 @@ record EventListingQuery(String search, int page) {
 
   /** Returns this query, moved to the last page if it is beyond the end. */
   EventListingQuery clampPage(int events) {
-    return new EventListingQuery(search, Math.min(page, pageCount(events)));
+    return new EventListingQuery(search, Math.min(page, pageCount(events)), source);
   }
 
   static int pageCount(int events) {
@@ -58,8 +65,9 @@ record EventListingQuery(String search, int page) {
 
   /** The address of another page of the same search. */
   String pageUrl(int other) {
-    return "/?page="
-        + other
-        + (search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, UTF_8));
+    return source.appendTo(
+        "/?page="
+            + other
+            + (search.isEmpty() ? "" : "&search=" + URLEncoder.encode(search, UTF_8)));
   }
 }

@@ -34,7 +34,13 @@ record SnapshotRow(int event, Table table, List<@Nullable Object> values) {
   enum Table {
     EVENTS("INSERT INTO events VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"),
     SCANS("INSERT INTO scans VALUES (?, ?, ?, ?, ?)"),
-    ORDERS("INSERT INTO orders VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"),
+    ORDERS(
+        "INSERT INTO orders VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, NULL,"
+            + " NULL, NULL, NULL, NULL, NULL)"),
+    /** Apart from the order's row, which cells of earlier releases also send. */
+    ORDER_SOURCES(
+        "UPDATE orders SET (utm_source, utm_medium, utm_campaign, utm_term, utm_content, ref) = (?,"
+            + " ?, ?, ?, ?, ?) WHERE id = (SELECT max(id) FROM orders)"),
     ORDER_LINES(
         "INSERT INTO order_lines VALUES ((SELECT max(id) FROM orders), ?, ?, ?, ?, ?, ?, ?, ?)");
 

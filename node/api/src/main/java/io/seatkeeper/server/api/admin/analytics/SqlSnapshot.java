@@ -19,6 +19,7 @@ import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.payments.TillStore;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.readmodel.Sql;
+import io.seatkeeper.server.text.OrderSource;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import java.sql.SQLException;
@@ -28,6 +29,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +54,8 @@ final class SqlSnapshot {
         order_fee INTEGER NOT NULL, total INTEGER NOT NULL, paid INTEGER NOT NULL,
         refunded INTEGER NOT NULL, refund_due INTEGER NOT NULL, payment_method TEXT,
         promo_code TEXT, discount INTEGER NOT NULL, shop_reference TEXT, opened_at TEXT NOT NULL,
-        changed_at TEXT NOT NULL);
+        changed_at TEXT NOT NULL, utm_source TEXT, utm_medium TEXT, utm_campaign TEXT,
+        utm_term TEXT, utm_content TEXT, ref TEXT);
       CREATE TABLE order_lines (
         order_id INTEGER NOT NULL REFERENCES orders, event_id INTEGER NOT NULL REFERENCES events,
         seat TEXT NOT NULL, section TEXT NOT NULL, category TEXT NOT NULL,
@@ -248,6 +251,15 @@ final class SqlSnapshot {
             shopReference.isEmpty() ? null : shopReference,
             formatTime(order.openedWallMillis()),
             formatTime(order.changedWallMillis())));
+    Map<String, String> source =
+        OrderSource.decode(order.annotations().note().source()).parameters();
+    if (!source.isEmpty()) {
+      rows.add(
+          SnapshotRow.of(
+              order.event(),
+              Table.ORDER_SOURCES,
+              OrderSource.NAMES.stream().map(source::get).toArray()));
+    }
     List<Line> lines = mapper.mapLines(order);
     for (int at = 0; at < lines.size(); at++) {
       Line line = lines.get(at);

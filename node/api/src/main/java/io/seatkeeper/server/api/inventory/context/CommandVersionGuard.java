@@ -7,7 +7,10 @@ import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.HoldBestAvailable;
 import io.seatkeeper.core.command.Command.HoldObjects;
+import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Rejection;
@@ -60,6 +63,16 @@ public final class CommandVersionGuard {
     if (command instanceof DeleteEvent deleted) {
       return new Request(new DeleteEvent(deleted.event()), request.key(), request.by());
     }
+    Command withoutSource =
+        switch (command) {
+          case OpenOrder open -> withoutSource(open);
+          case StartPurchase start ->
+              new StartPurchase(start.hold(), withoutSource(start.open()), start.ticketType());
+          default -> command;
+        };
+    if (!withoutSource.equals(command)) {
+      return adaptToShard(shard, new Request(withoutSource, request.key(), request.by()));
+    }
     if (command instanceof RecordPayment paid && paid.evenSecond() && paid.taken() == 0) {
       Command plain = new RecordPayment(paid.event(), paid.order(), paid.payment());
       return adaptToShard(shard, new Request(plain, request.key(), request.by()));
@@ -90,6 +103,22 @@ public final class CommandVersionGuard {
       case BookObjects book -> book.access();
       default -> ChannelAccess.GENERAL;
     };
+  }
+
+  /** A sale matters more than knowing its source. */
+  private static OpenOrder withoutSource(OpenOrder open) {
+    ShopNote note = open.note();
+    return new OpenOrder(
+        open.event(),
+        open.order(),
+        open.token(),
+        open.items(),
+        open.payByLogMillis(),
+        open.idempotencyId(),
+        open.caller(),
+        open.code(),
+        open.withoutFees(),
+        new ShopNote(note.reference(), note.metadata(), note.basket()));
   }
 
   private static Command asOrganiser(Command command) {

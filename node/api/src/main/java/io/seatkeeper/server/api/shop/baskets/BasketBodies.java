@@ -33,7 +33,9 @@ public final class BasketBodies {
       @ApiDoc(OrderBodies.REFERENCE) @FieldLimits(min = 1, max = Limits.SHOP_REFERENCE_CHARACTERS)
           @Nullable String reference,
       @ApiDoc(OrderBodies.METADATA) @FieldLimits(max = 20, maxItemLength = 500)
-          @Nullable Map<String, String> metadata) {}
+          @Nullable Map<String, String> metadata,
+      @ApiDoc(OrderBodies.SOURCE) @FieldLimits(max = 20, maxItemLength = 500)
+          @Nullable Map<String, String> source) {}
 
   /** Tickets of one type for one object of an event. */
   @Json

@@ -44,7 +44,7 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
     NewBasket body = exchange.body(NewBasket.class);
     HoldToken token = exchange.verifyHoldToken(body.holdToken());
     // Invalid metadata is rejected before anything else.
-    var _ = OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), "");
+    var _ = OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), "", body.source());
     Requester requester = Requester.of(exchange);
     RequestKey key = exchange.keys().requestKey("", token);
     Map<String, Part> parts = splitByGroup(Objects.requireNonNullElse(body.items(), List.of()));
@@ -148,7 +148,8 @@ record BasketOpener(HomeCalls calls, BasketService baskets, BasketOperations ope
                   part.items,
                   body.payMillis(),
                   body.reference(),
-                  body.metadata()),
+                  body.metadata(),
+                  body.source()),
               CommandKey.of(exchange.keys().requestKey(EventDirectory.groupOf(part.event), token)),
               CommandKey.of(seed),
               spansCells);

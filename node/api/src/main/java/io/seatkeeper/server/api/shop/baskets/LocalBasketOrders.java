@@ -150,7 +150,8 @@ record LocalBasketOrders(
     NewBasket body = opening.body();
     Items resolved = resolve(opening);
     ShopNote note =
-        OrderMetadataMapper.toShopNote(body.reference(), body.metadata(), opening.basket());
+        OrderMetadataMapper.toShopNote(
+            body.reference(), body.metadata(), opening.basket(), body.source());
     OrderOpener.OrderSpec spec =
         new OrderOpener.OrderSpec(
             opening.token(), resolved.items, null, null, false, false, body.payMillis(), note);

@@ -23,6 +23,11 @@ public final class OrderBodies {
       "Your own key-value strings. Keys are 1 to 40 ASCII letters, digits, dots, _ and -. At most"
           + " 2,048 characters in total, as JSON. Do not include personal data: the log keeps it"
           + " permanently. Secret key only.";
+  public static final String SOURCE =
+      "The parameters of the link that brought the buyer: utm_source, utm_medium, utm_campaign,"
+          + " utm_term, utm_content and ref. Values are cut to 100 characters. Other names, and"
+          + " values that look like email addresses, are ignored. Do not include personal data: the"
+          + " log keeps it permanently.";
   public static final String PAY_MILLIS =
       "The time allowed for payment, at most the event's maxHoldMillis; defaults to ten minutes."
           + " Secret key only.";
@@ -120,7 +125,11 @@ public final class OrderBodies {
       @ApiDoc("The shop's own metadata. Secret key only.") @Nullable Map<String, String> metadata,
       @ApiDoc("The basket that the order belongs to. Secret key only.") @Nullable String basket,
       @Nullable PaymentLine paymentLine,
-      @Nullable UsedPaymentMethod paymentMethod) {
+      @Nullable UsedPaymentMethod paymentMethod,
+      @ApiDoc(
+              "The utm_* and ref parameters of the link that brought the buyer; absent if there are"
+                  + " none. Secret key only.")
+          @Nullable Map<String, String> source) {
     public Order withApproval(@Nullable String secret) {
       return withPaymentStatus(secret, paymentLine);
     }
@@ -164,7 +173,8 @@ public final class OrderBodies {
           metadata,
           basket,
           line,
-          paymentMethod);
+          paymentMethod,
+          source);
     }
   }
 
@@ -282,7 +292,9 @@ public final class OrderBodies {
       @ApiDoc(REFERENCE) @FieldLimits(min = 1, max = Limits.SHOP_REFERENCE_CHARACTERS)
           @Nullable String reference,
       @ApiDoc(METADATA) @FieldLimits(max = 20, maxItemLength = 500)
-          @Nullable Map<String, String> metadata)
+          @Nullable Map<String, String> metadata,
+      @ApiDoc(SOURCE) @FieldLimits(max = 20, maxItemLength = 500)
+          @Nullable Map<String, String> source)
       implements OrderTerms {}
 
   /** Tickets of one type for one object. */

@@ -26,6 +26,7 @@ import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.text.OrderSource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -169,7 +170,8 @@ public final class OrderMapper {
         note.metadata().isEmpty() ? null : OrderMetadataMapper.parseMetadata(note),
         note.basket().isEmpty() ? null : note.basket(),
         null,
-        paymentMethod(order));
+        paymentMethod(order),
+        note.source().isEmpty() ? null : OrderSource.decode(note.source()).parameters());
   }
 
   private static @Nullable UsedPaymentMethod paymentMethod(OrderView order) {

@@ -4,13 +4,16 @@ import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.OrderSource;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts an order's shop reference and metadata between the API's form and the engine's. */
+/**
+ * Converts an order's shop reference, metadata and source between the API's form and the engine's.
+ */
 public final class OrderMetadataMapper {
   private OrderMetadataMapper() {}
 
@@ -20,7 +23,10 @@ public final class OrderMetadataMapper {
    * @throws io.seatkeeper.server.problem.ProblemException when the metadata is too long
    */
   public static ShopNote toShopNote(
-      @Nullable String reference, @Nullable Map<String, String> metadata, String basket) {
+      @Nullable String reference,
+      @Nullable Map<String, String> metadata,
+      String basket,
+      @Nullable Map<String, String> source) {
     String json =
         metadata == null || metadata.isEmpty()
             ? ""
@@ -33,7 +39,11 @@ public final class OrderMetadataMapper {
           .withPointer("/metadata")
           .toException();
     }
-    return new ShopNote(Objects.requireNonNullElse(reference, ""), json, basket);
+    return new ShopNote(
+        Objects.requireNonNullElse(reference, ""),
+        json,
+        basket,
+        OrderSource.sanitise(source).encode());
   }
 
   static Map<String, String> parseMetadata(ShopNote note) {

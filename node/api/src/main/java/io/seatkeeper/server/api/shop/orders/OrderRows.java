@@ -8,6 +8,7 @@ import io.seatkeeper.server.api.inventory.export.TableRows;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.text.OrderSource;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import java.util.Iterator;
 import java.util.function.Function;
@@ -67,7 +68,13 @@ final class OrderRows {
             "reference",
             "metadata",
             "email",
-            "refunds");
+            "refunds",
+            "utm_source",
+            "utm_medium",
+            "utm_campaign",
+            "utm_term",
+            "utm_content",
+            "ref");
   }
 
   TableRows streamRows(Iterator<OrderView> orders) {
@@ -77,6 +84,7 @@ final class OrderRows {
   private void writeOrder(OrderView order) {
     Buyer buyer = buyers.apply(order);
     int digits = PriceBodies.currencyDecimals(order.currency());
+    OrderSource source = OrderSource.decode(order.annotations().note().source());
     boolean first = true;
     for (Line line : mapper.mapLines(order)) {
       table
@@ -131,8 +139,9 @@ final class OrderRows {
                   ? order.refunds().stream()
                       .map(OrderLedger.Refund::refund)
                       .collect(Collectors.joining("; "))
-                  : "")
-          .endRow();
+                  : "");
+      OrderSource.NAMES.forEach(name -> table.cell(source.parameters().getOrDefault(name, "")));
+      table.endRow();
       first = false;
     }
   }

@@ -29,6 +29,8 @@ interface OrderTerms {
 
   @Nullable Map<String, String> metadata();
 
+  @Nullable Map<String, String> source();
+
   /** Checks that the caller may set the fields, and resolves the labels. */
   default OrderOpener.OrderSpec toSpec(Exchange exchange, EventMetadata event, HoldToken token) {
     boolean withoutFees = Boolean.TRUE.equals(withoutFees());
@@ -49,7 +51,7 @@ interface OrderTerms {
         complimentary,
         withoutFees,
         payMillis(),
-        OrderMetadataMapper.toShopNote(reference(), metadata(), ""));
+        OrderMetadataMapper.toShopNote(reference(), metadata(), "", source()));
   }
 
   private static void requireSecret(Exchange exchange, String field, boolean given) {

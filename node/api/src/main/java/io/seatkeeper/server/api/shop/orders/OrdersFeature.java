@@ -34,7 +34,8 @@ public final class OrdersFeature extends ApiFeature {
     orders =
         new OrderService(
             context.shards(), context.events(), context.archive(), context.dispatcher());
-    paymentOrders = new PaymentOrderAdapter(orders, context.restores(), context.homes());
+    paymentOrders =
+        new PaymentOrderAdapter(orders, context.restores(), context.homes(), codeValidator);
     ProviderPollTrigger trigger =
         new ProviderPollTrigger(
             () -> context.catalogue().status().leader() && context.restores().isReleased(),

@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
@@ -15,7 +16,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the payment state machine access to orders. */
-record PaymentOrderAdapter(OrderService orders, Restores restores, EventHomes homes)
+record PaymentOrderAdapter(
+    OrderService orders, Restores restores, EventHomes homes, PromoCodeValidator codes)
     implements PaymentOrderAccess {
   @Override
   public boolean isInAnotherCell(OrderName name) {
@@ -56,6 +58,12 @@ record PaymentOrderAdapter(OrderService orders, Restores restores, EventHomes ho
     return latest != null
         && ordered != null
         && ordered.order().openedWallMillis() <= latest.restore().restoredMillis();
+  }
+
+  @Override
+  public int promoCodeLimit(OrderName name) {
+    LoadedOrder found = orders.find(findEvent(name), name.reference());
+    return codes.usageLimit(found.event(), found.order().annotations());
   }
 
   @Override

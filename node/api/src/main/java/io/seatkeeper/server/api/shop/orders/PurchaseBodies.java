@@ -60,7 +60,9 @@ public final class PurchaseBodies {
       @ApiDoc(OrderBodies.REFERENCE) @FieldLimits(min = 1, max = Limits.SHOP_REFERENCE_CHARACTERS)
           @Nullable String reference,
       @ApiDoc(OrderBodies.METADATA) @FieldLimits(max = 20, maxItemLength = 500)
-          @Nullable Map<String, String> metadata)
+          @Nullable Map<String, String> metadata,
+      @ApiDoc(OrderBodies.SOURCE) @FieldLimits(max = 20, maxItemLength = 500)
+          @Nullable Map<String, String> source)
       implements OrderTerms, SaleRequest.ChannelFields {}
 
   @Json

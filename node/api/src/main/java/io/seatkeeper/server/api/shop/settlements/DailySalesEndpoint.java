@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Sums an event's booked tickets by the day of their order, and by ticket type. */
+/** Sums an event's booked tickets by the day of their order, by ticket type and by source. */
 final class DailySalesEndpoint {
   private final EventDirectory events;
 
@@ -46,6 +46,7 @@ final class DailySalesEndpoint {
     EventMetadata event = events.find(exchange);
     Map<String, DayOfSales> days = new TreeMap<>();
     Map<String, TicketTypeSales> types = new TreeMap<>();
+    SourceTotals sources = new SourceTotals();
     Prices prices = event.read((_, state) -> state.prices());
     for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
       String day =
@@ -59,6 +60,7 @@ final class DailySalesEndpoint {
                   line.amount(),
                   order.currency(),
                   PriceBodies.currencyDecimals(order.currency()));
+          sources.add(order, line);
           days.merge(day + order.currency(), sold, DailySalesEndpoint::sum);
           types.merge(
               line.ticketType() + " " + order.currency(),
@@ -79,7 +81,8 @@ final class DailySalesEndpoint {
             List.copyOf(days.values()),
             types.values().stream()
                 .sorted(Comparator.comparingInt(TicketTypeSales::tickets).reversed())
-                .toList()));
+                .toList(),
+            sources.toList()));
   }
 
   private static String nameOf(OrderLine line, Prices prices) {

@@ -28,7 +28,27 @@ public final class SettlementBodies {
   public record DailySales(
       @ApiDoc("The days with sales, earliest first.") List<DayOfSales> items,
       @ApiDoc("The same tickets by ticket type, the best-selling first.")
-          List<TicketTypeSales> ticketTypes) {}
+          List<TicketTypeSales> ticketTypes,
+      @ApiDoc(
+              "The same tickets by source: the ten best-selling, then all others, then direct"
+                  + " sales. Absent from nodes of earlier releases.")
+          @Nullable List<SourceSales> sources) {}
+
+  /** One source's booked tickets in one currency. */
+  @Json
+  @ResponseSchema
+  public record SourceSales(
+      @ApiDoc("One source, the sum of the smaller ones, or the orders without a source.")
+          @FieldLimits(allowed = {"named", "other", "direct"})
+          String kind,
+      @ApiDoc(
+              "The orders' utm_source, or else ref, or else another parameter, in lower case; empty"
+                  + " unless it is named.")
+          String source,
+      @ApiDoc("The number of tickets, including unpaid reservations.") int tickets,
+      @ApiDoc("Their prices and fees per ticket, in minor units.") long amount,
+      @ApiDoc("ISO 4217; empty for events without prices.") String currency,
+      @ApiDoc("The currency's number of decimal places.") int currencyDigits) {}
 
   /** One ticket type's booked tickets in one currency. */
   @Json

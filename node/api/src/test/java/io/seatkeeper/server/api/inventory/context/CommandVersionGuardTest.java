@@ -22,11 +22,14 @@ import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
@@ -213,5 +216,25 @@ class CommandVersionGuardTest {
 
     assertThat(commandVersionGuard.adaptToShard(shard, tick)).isSameAs(tick);
     assertThat(commandVersionGuard.adaptToShard(shard, update)).isSameAs(update);
+  }
+
+  @Test
+  void shouldSellWithoutTheSourceUntilOrdersCanHaveOne() {
+    done(new Command.SwitchBehaviour(VersionedFeature.ORDER_SOURCES.sinceVersion() - 1));
+    StartPurchase purchase = purchaseFrom("ref=poster");
+
+    assertThat(commandVersionGuard.adaptToShard(shard, Request.unkeyed(purchase)).command())
+        .isEqualTo(purchaseFrom(""));
+    assertThat(commandVersionGuard.adaptToShard(shard, Request.unkeyed(purchase.open())).command())
+        .isEqualTo(purchaseFrom("").open());
+  }
+
+  private static StartPurchase purchaseFrom(String source) {
+    ShopNote note = new ShopNote("cart", "", "", source);
+    return new StartPurchase(
+        new HoldObjects(LEASE, List.of(SEAT), ChannelAccess.GENERAL),
+        new OpenOrder(
+            1, "o1", 7, List.of(), 500, "", Caller.ORGANISER, OrderCode.NONE, false, note),
+        "");
   }
 }

@@ -196,4 +196,16 @@ class BasketTest {
     assertThat(succeeded(server.post(path, body.formatted(3_600_000))).number("remainingMillis"))
         .isBetween(3_500_000L, 3_600_000L);
   }
+
+  @Test
+  void shouldKeepTheSourceWithEveryOrder() {
+    Response basket = succeeded(open(",\"source\":{\"ref\":\"poster\"}"));
+
+    assertThat(new JsonObject(basket.body()).getJsonArray("orders"))
+        .hasSize(3)
+        .allMatch(
+            order ->
+                JsonObject.of("ref", "poster")
+                    .equals(((JsonObject) order).getJsonObject("source")));
+  }
 }
