@@ -208,6 +208,10 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
       return 0;
     }
     long sinceMillis = Math.max(0, shard.read(ShardView::wallMillis) - order.changedWallMillis());
+    if (!order.annotations().attempt().isNone() && sinceMillis < LOOKBACK_MILLIS) {
+      // Its money may have arrived while no node was leading.
+      return 0;
+    }
     long waits = TimeUnit.MILLISECONDS.toNanos(sinceMillis) / waitNanos;
     return Math.min(MAX_CHECKS - 1, Long.SIZE - 1 - Long.numberOfLeadingZeros(waits + 1));
   }

@@ -14,6 +14,7 @@ import java.util.List;
 
 /** The websites that may embed a workspace's shop. */
 @Json
+@ApiDoc
 public record EmbedSites(
     @ApiDoc("Domains or URLs; responses have their origins. Each also allows its `www.` form.")
         @FieldLimits(max = 100, maxItemLength = 2000)

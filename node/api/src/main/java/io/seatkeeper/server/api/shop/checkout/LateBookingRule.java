@@ -25,7 +25,7 @@ public record LateBookingRule(
         && (mail.isEmpty() || (!hasOrderedAgain(late, mail) && checkout.isWithinLimit(late, mail)));
   }
 
-  /** A buyer who saw the order expire and placed another does not want both. */
+  /** A buyer who has placed or paid another order since this one began does not want both. */
   private boolean hasOrderedAgain(LoadedOrder late, String mail) {
     String workspace = late.event().workspace();
     return personalData.index().recordsWithAddress(workspace, mail).stream()
@@ -36,7 +36,7 @@ public record LateBookingRule(
             buyer -> Stream.ofNullable(orders.findOrNull(workspace, buyer.event(), buyer.order())))
         .anyMatch(
             other ->
-                other.order().openedWallMillis() > late.order().openedWallMillis()
+                other.order().changedWallMillis() > late.order().openedWallMillis()
                     && OrderOperations.hasPlaces(other.order(), other.event().number()));
   }
 }
