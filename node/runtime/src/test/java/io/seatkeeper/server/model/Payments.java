@@ -73,7 +73,7 @@ final class Payments {
 
   private static boolean payByCard(Run run, Order order) {
     boolean paid =
-        order.is(Stage.OPEN) && run.random.nextInt(3) == 0
+        (order.is(Stage.OPEN) && run.random.nextInt(3) == 0)
             ? Redirects.pay(run, order)
             : BuyerRules.pay(
                 run, order, JsonObject.of("card", JsonObject.of("number", "4242 4242 4242 4242")));

@@ -25,8 +25,14 @@ final class AtomicityInvariant {
     boolean own = false;
     int objects = 0;
     for (Change change : applied.changes()) {
+      boolean republished =
+          own
+              && change instanceof OrderChanged order
+              && DeadlineInvariant.republishes(request, applied, order.order());
       boolean expiry =
-          isCausedByTime(change) && !(own && (isGroupCommand(request) || isDrawClosed(change)));
+          isCausedByTime(change)
+              && !republished
+              && !(own && (isGroupCommand(request) || isDrawClosed(change)));
       if (own && expiry) {
         faults.add("an expiry came after the request's own changes: " + change);
       }

@@ -1,11 +1,13 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Command.SetTokenDeadline;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.TokenLease;
@@ -16,6 +18,7 @@ import io.seatkeeper.core.outcome.Change.ObjectChanged;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.Change.Reason;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.ObjectsBooked;
 import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Outcome.OrderOpened;
@@ -65,6 +68,23 @@ final class DeadlineInvariant {
     return applied.changes().stream()
         .anyMatch(
             change -> change instanceof OrderChanged order && order.state() == OrderState.OPEN);
+  }
+
+  /** Whether a request publishes an order that may have expired long ago. */
+  static boolean republishes(Request request, ApplyResult applied, String reference) {
+    return applied.outcome() instanceof Outcome.Done
+        && !applied.repeated()
+        && switch (request.command()) {
+          case RecordPaymentAttempt attempt -> attempt.order().equals(reference);
+          case Command.RestoreBookings restore ->
+              restore.orders().stream()
+                  .map(restored -> OrderCodec.decode(restored.order()))
+                  .anyMatch(
+                      order ->
+                          order.reference().equals(reference)
+                              && order.state() == OrderState.EXPIRED);
+          default -> false;
+        };
   }
 
   private static boolean isWaitingListEntryChange(Change change) {

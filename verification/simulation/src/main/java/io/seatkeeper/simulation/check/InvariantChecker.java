@@ -1,7 +1,6 @@
 package io.seatkeeper.simulation.check;
 
 import io.seatkeeper.core.command.Command.EndToken;
-import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -68,7 +67,7 @@ public final class InvariantChecker {
     // First of all: an event that the request forgets is in a group until it is followed.
     String group = new CommandTargets(events).groupOf(request.command(), view);
     int own = AtomicityInvariant.firstOwnChangeIndex(all);
-    trackExpiries(request, all.changes().subList(0, own), view, areas, tokens);
+    trackExpiries(request, applied, all.changes().subList(0, own), view, areas, tokens);
     int next = own;
     while (next < all.changes().size() && all.followUps().contains(all.changes().get(next))) {
       trackFollowUp(all.changes().get(next++), view, areas, tokens);
@@ -250,16 +249,15 @@ public final class InvariantChecker {
 
   private void trackExpiries(
       Request request,
+      ApplyResult applied,
       List<Change> changes,
       ShardView view,
       Set<HeldObjectRef> areas,
       Set<Long> tokens) {
     for (Change change : changes) {
       trackChange(change, view, areas, tokens);
-      // A payment attempt republishes an order that may have expired long ago.
       if (change instanceof OrderChanged order
-          && !(request.command() instanceof RecordPaymentAttempt attempt
-              && attempt.order().equals(order.order()))) {
+          && !DeadlineInvariant.republishes(request, applied, order.order())) {
         deadlineInvariant.checkExpiry(order, logMillis, faults);
       }
     }

@@ -162,7 +162,7 @@ class PaymentModelTest {
     for (int waits = 1; !playing.isEmpty(); waits++) {
       cluster.pass(EXPIRY);
       cluster.awaitPaymentChecks();
-      for (PaymentScenario scenario : playing.values()) {
+      for (PaymentScenario scenario : List.copyOf(playing.values())) {
         try {
           scenario.ledger.checkSettled();
           scenario.ledger.outcomes().forEach(outcome -> outcomes.merge(outcome, 1, Integer::sum));
