@@ -300,6 +300,7 @@ public final class PaymentProcessor implements AutoCloseable {
       if (ordered != null
           && provider != null
           && !orders.isOnHold(name)
+          && (ordered.order().state() == OrderState.OPEN || tryBeginRefresh(name))
           && advancePayment(name, null) instanceof Standing.AwaitsBuyer) {
         Standing voided = calls.call(() -> provider.giveUp(Charge.of(name, ordered)));
         steps.run(name, ordered, provider, voided, null);
@@ -318,15 +319,22 @@ public final class PaymentProcessor implements AutoCloseable {
 
   /** Reconciles a payment that somebody is watching, at most once in a few seconds. */
   public void refresh(OrderName name) {
+    if (tryBeginRefresh(name)) {
+      reconcileLater(name);
+    }
+  }
+
+  /** A buyer's repeated requests must not use up the provider's rate limit. */
+  private boolean tryBeginRefresh(OrderName name) {
     long now = time.nanos();
     synchronized (refreshedNanos) {
       Long last = refreshedNanos.get(name);
       if (last != null && now - last < REFRESH_NANOS) {
-        return;
+        return false;
       }
       refreshedNanos.put(name, now);
     }
-    reconcileLater(name);
+    return true;
   }
 
   /** Submits a step, retrying while the log is unavailable; steps are idempotent. */

@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentOrderAccess.RetryingSubmitter;
@@ -20,6 +21,8 @@ import io.seatkeeper.server.payment.Standing.GivenUp;
 import io.seatkeeper.server.payment.Standing.Returned;
 import io.seatkeeper.server.payment.Standing.Taken;
 import io.seatkeeper.server.problem.Problem;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -30,11 +33,16 @@ import org.slf4j.LoggerFactory;
 final class PaymentStepRunner {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentStepRunner.class);
   private static final int MAX_STEPS = 8;
+  private static final int MAX_DUPLICATES = 10_000;
 
   private final PaymentOrderAccess orders;
   private final ProviderCalls calls;
   private final RetryingSubmitter log;
   private final AtomicLong duplicateRefunds = new AtomicLong();
+
+  /** The step is repeated while its refund is pending, but counts once. */
+  private final Map<OrderName, Boolean> duplicates =
+      Collections.synchronizedMap(BoundedMap.fifo(MAX_DUPLICATES));
 
   PaymentStepRunner(PaymentOrderAccess orders, ProviderCalls calls, RetryingSubmitter log) {
     this.orders = orders;
@@ -157,9 +165,12 @@ final class PaymentStepRunner {
       case GIVE_UP -> calls.call(() -> provider.giveUp(charge));
       case REFUND_LATE -> calls.call(() -> provider.refund(charge));
       case REFUND -> {
-        LOG.warn(
-            "{} was paid twice; refunding the second payment through the provider", charge.name());
-        duplicateRefunds.incrementAndGet();
+        if (duplicates.put(charge.name(), true) == null) {
+          LOG.warn(
+              "{} was paid twice; refunding the second payment through the provider",
+              charge.name());
+          duplicateRefunds.incrementAndGet();
+        }
         yield calls.call(() -> provider.refund(charge));
       }
       default -> throw new IllegalStateException(step + " is a step for the log, not the provider");

@@ -1,11 +1,13 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * another node leads the shard.
  *
  * <p>A confirmed order is checked until its payment is captured, an open one until it ends. An
- * ended order is checked with backoff for a day, because a payment may still arrive for it.
+ * ended order is checked with backoff for a day, because a payment may still arrive for it. So is
+ * one that was paid another way during a payment attempt.
  */
 final class ReconciliationSchedule extends LeaderOrderTracker {
   /** About a day, with a delay that doubles each time. */
@@ -79,10 +82,17 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
    *
    * @param checks the number of checks that got a response
    * @param failures the number of checks since then that got none
+   * @param watched whether the order may have a payment attempt
    * @param nanos the due time, on this process's monotonic clock
    */
   record DueCheck(
-      int event, String reference, OrderState state, int checks, int failures, long nanos)
+      int event,
+      String reference,
+      OrderState state,
+      int checks,
+      int failures,
+      boolean watched,
+      long nanos)
       implements Comparable<DueCheck> {
     @Override
     public int compareTo(DueCheck other) {
@@ -96,7 +106,11 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   @Override
   void onOrderChanged(OrderChanged order) {
-    scheduleCheck(new Ref(order.event(), order.order()), order.state(), 0, 0);
+    Ref ref = new Ref(order.event(), order.order());
+    DueCheck known = current.get(ref);
+    // A recorded attempt shows only as a change that keeps the state.
+    boolean watched = known != null && (known.watched || known.state == order.state());
+    scheduleCheck(ref, order.state(), 0, watched);
   }
 
   @Override
@@ -133,10 +147,22 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         view -> {
           EventView event = view.event(due.event);
           OrderView order = view.order(due.event, due.reference);
-          return event == null || order == null || waitNanos(order.state(), 0, 0) < 0
+          return event == null
+                  || order == null
+                  || (isComplete(order.state()) && !hasOtherAttempt(order))
               ? null
               : new OrderName(event.key(), due.reference);
         });
+  }
+
+  private static boolean isComplete(OrderState state) {
+    return state == OrderState.CAPTURED || state == OrderState.REFUNDED;
+  }
+
+  /** Whether it has an attempt that has not become its payment, and may still take money. */
+  private static boolean hasOtherAttempt(OrderView order) {
+    PaymentAttempt attempt = order.annotations().attempt();
+    return !attempt.isNone() && !attempt.payment().equals(order.payment());
   }
 
   /** Schedules an order's next check, unless the order has changed in the meantime. */
@@ -146,21 +172,67 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     }
     switch (result) {
       case NO_PAYMENT -> current.remove(due.ref(), due);
-      case UNKNOWN -> scheduleCheck(due.ref(), due.state, due.checks, due.failures + 1);
-      case RECONCILED -> scheduleCheck(due.ref(), due.state, due.checks + 1, 0);
+      case UNKNOWN -> scheduleNext(due, due.checks, due.failures + 1);
+      case RECONCILED -> scheduleNext(due, due.checks + 1, 0);
     }
   }
 
-  private void scheduleCheck(Ref ref, OrderState state, int checks, int failures) {
-    long wait = waitNanos(state, checks, failures);
+  private void scheduleNext(DueCheck last, int checks, int failures) {
+    long wait = waitNanos(last.state, checks, failures);
+    if (last.watched && last.state == OrderState.OPEN) {
+      wait = Math.min(wait, nanosUntilFinalCheck(last));
+    }
     if (wait < 0) {
+      current.remove(last.ref(), last);
+      return;
+    }
+    DueCheck next =
+        new DueCheck(
+            last.event,
+            last.reference,
+            last.state,
+            checks,
+            failures,
+            last.watched,
+            time.nanos() + wait);
+    if (current.replace(last.ref(), last, next)) {
+      enqueue(next);
+    }
+  }
+
+  /** A buyer who pays in the last minute, and does not return, must not lose the seats. */
+  private long nanosUntilFinalCheck(DueCheck open) {
+    long leftMillis;
+    try {
+      OrderView order = shard.read(view -> view.order(open.event, open.reference));
+      leftMillis = order == null ? 0 : order.payByLogMillis() - shard.logMillis();
+    } catch (ShardException _) {
+      return Long.MAX_VALUE;
+    }
+    long nanos = TimeUnit.MILLISECONDS.toNanos(leftMillis) - waitNanos;
+    return nanos < waitNanos ? Long.MAX_VALUE : nanos;
+  }
+
+  private void scheduleCheck(Ref ref, OrderState state, int checks, boolean watched) {
+    if (isComplete(state) && !watched) {
       current.remove(ref);
       return;
     }
     DueCheck due =
-        new DueCheck(ref.event, ref.reference, state, checks, failures, time.nanos() + wait);
+        new DueCheck(
+            ref.event,
+            ref.reference,
+            state,
+            checks,
+            0,
+            watched,
+            time.nanos() + waitNanos(state, checks, 0));
     current.put(ref, due);
-    Objects.requireNonNull(queues.get(Urgency.of(state))).add(due);
+    enqueue(due);
+  }
+
+  private void enqueue(DueCheck due) {
+    Objects.requireNonNull(queues.get(Urgency.of(due.state))).add(due);
   }
 
   private long waitNanos(OrderState state, int checks, int failures) {
@@ -168,8 +240,8 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
       // It may be one that the shop was paid for itself, of which the provider never hears.
       case CONFIRMED -> waitNanos << Math.min(checks + failures, MAX_DOUBLINGS);
       case OPEN -> (3 * waitNanos) << Math.min(checks + failures, 2);
-      case EXPIRED, CANCELLED, VOIDED, FAILED, REFUND_DUE -> waitAfterEndNanos(checks, failures);
-      case CAPTURED, REFUNDED -> -1;
+      case EXPIRED, CANCELLED, VOIDED, FAILED, REFUND_DUE, CAPTURED, REFUNDED ->
+          waitAfterEndNanos(checks, failures);
     };
   }
 
@@ -196,7 +268,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         DueCheck known = current.get(ref);
         // Whoever waits already is not put off: groups may move in one after the other.
         if (known == null || known.state != order.state()) {
-          scheduleCheck(ref, order.state(), estimatePriorChecks(order), 0);
+          scheduleCheck(ref, order.state(), estimatePriorChecks(order), hasOtherAttempt(order));
         }
       }
     }
@@ -217,7 +289,6 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   }
 
   private static List<OrderView> unsettledOrders(ShardView view, int event) {
-
     return view.orders(event).stream()
         .filter(order -> !order.isFree() && event == eventOf(view, order))
         .filter(

@@ -116,10 +116,15 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
                 switch (method.getName()) {
                   case "read" -> read((Function<?, ?>) arguments[0]);
                   case "status" -> STATUS;
+                  case "logMillis" -> logMillis();
                   case "submit" -> ticked();
                   case "subscribe" -> subscribed((ChangeListener) arguments[0]);
                   default -> throw new UnsupportedOperationException(method.getName());
                 });
+  }
+
+  private synchronized long logMillis() {
+    return now;
   }
 
   /** An idle log is asked for the time, which stands still here. */

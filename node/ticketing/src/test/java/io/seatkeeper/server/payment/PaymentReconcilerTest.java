@@ -1,10 +1,15 @@
 package io.seatkeeper.server.payment;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.outcome.Change.EventChanged;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.ReconciliationSchedule.Urgency;
@@ -14,7 +19,9 @@ import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -119,6 +126,43 @@ class PaymentReconcilerTest {
       OrderName left = new OrderName("show.second", order.reference());
       Until.holds("it is asked about by what is left", () -> isAskedAbout(left));
     }
+  }
+
+  @Test
+  void shouldResumeTheAttemptOfAnOrderThatWasPaidAnotherWay() {
+    OrderName order = confirmed(1);
+    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "other", "ideal"));
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
+    provider.answer(_ -> new Taken("other"));
+
+    try (PaymentReconciler _ = settler(Duration.ofMillis(1))) {
+      Until.holds(
+          "its pending refund is checked again",
+          () ->
+              Collections.frequency(provider.asked(), new ScriptedProvider.Asked("refund", order))
+                  > 1);
+    }
+
+    assertThat(payments.duplicateRefunds()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldCheckAnAttemptJustBeforeItsOrderExpires() {
+    OrderName order = house.openFor(40_000, 1, house.firstEvent());
+    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    AdjustableTime time = new AdjustableTime();
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    schedule.refresh();
+    time.advance(Duration.ofSeconds(15));
+    house.pass(15_000);
+    schedule.reschedule(
+        Objects.requireNonNull(schedule.pollDue(Urgency.OPEN)),
+        PaymentProcessor.ReconcileResult.RECONCILED);
+
+    time.advance(Duration.ofSeconds(20));
+
+    assertThat(schedule.pollDue(Urgency.OPEN)).isNotNull();
   }
 
   private boolean isAskedAbout(OrderName order) {

@@ -1,7 +1,9 @@
 package io.seatkeeper.server.api.shop.checkout;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -16,13 +18,25 @@ public record LateBookingRule(
     OrderService orders,
     PersonalDataStore personalData,
     CheckoutGuard checkout,
-    OnlineSaleGate onlineSale) {
+    OnlineSaleGate onlineSale,
+    TimeSource time) {
   public boolean allows(EventMetadata event, String reference) {
     LoadedOrder late = orders.find(event, reference);
     StoredBuyer stored = personalData.buyer(event.workspace(), event.group(), reference);
     String mail = stored == null ? "" : stored.buyer().mail();
     return !onlineSale.isClosed(event)
-        && (mail.isEmpty() || (!hasOrderedAgain(late, mail) && checkout.isWithinLimit(late, mail)));
+        && (mail.isEmpty()
+            ? allowsWithoutAddress(late)
+            : !hasOrderedAgain(late, mail) && checkout.isWithinLimit(late, mail));
+  }
+
+  /**
+   * If the address has been erased, the buyer would not hear of the tickets, and may have others.
+   */
+  private boolean allowsWithoutAddress(LoadedOrder late) {
+    return !checkout.needsAddress(late.event())
+        && time.millis() - late.order().changedWallMillis()
+            < BuyerRetentionPolicy.UNPAID.toMillis();
   }
 
   /** A buyer who has placed or paid another order since this one began does not want both. */

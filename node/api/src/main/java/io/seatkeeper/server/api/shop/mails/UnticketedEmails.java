@@ -152,7 +152,9 @@ final class UnticketedEmails {
     String subject = texts.cancelledSubject(name);
     PaymentMethod late = OrderPayment.isLate(order) ? OrderPayment.methodOf(order) : null;
     if (late != null) {
-      subject = texts.paidLateSubject(name);
+      subject =
+          cancellations.isEmpty() ? texts.paidLateSubject(name) : texts.eventCancelledSubject(name);
+      body.paragraph(cancellations.isEmpty() ? "" : texts.eventCancelledNotice(order.reference()));
       body.paragraph(
           texts.paidLateNotice(
               order.reference(), formatAmount(order, order.charged(), texts), late.displayName()));

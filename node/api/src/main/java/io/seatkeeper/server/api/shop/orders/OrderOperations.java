@@ -298,6 +298,14 @@ public final class OrderOperations {
   /** New places are paid from the refund due, which must not be on its way to the buyer. */
   private void requireNoPendingRefund(LoadedOrder order) throws InterruptedException {
     Long underWay = refundProgress(order).underWay();
+    if (underWay == null && OrderPayment.methodOf(order.order()) != null) {
+      // Unlike a card's, these refunds are usually pending at first.
+      throw Problem.of(
+              ProblemCode.PROVIDER_SILENT,
+              "The provider has not said whether a refund of this order is pending, so nothing was"
+                  + " changed. Retry later.")
+          .toException();
+    }
     if (underWay != null && underWay > 0) {
       throw Problem.of(
               ProblemCode.REFUND_UNDER_WAY,

@@ -56,7 +56,9 @@ public final class PaymentsFeature extends ApiFeature {
     orders
         .hooks()
         .setLateBookingRule(
-            new LateBookingRule(orders, context.personalData(), checkoutGuard, onlineSale)::allows);
+            new LateBookingRule(
+                    orders, context.personalData(), checkoutGuard, onlineSale, context.time())
+                ::allows);
     tills =
         new TillStore(
             context.shards(),

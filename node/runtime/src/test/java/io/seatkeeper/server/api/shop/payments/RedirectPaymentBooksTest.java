@@ -180,6 +180,15 @@ class RedirectPaymentBooksTest {
   }
 
   @Test
+  void shouldNotPayForASeatWithARefundWhoseStatusIsUnknown() {
+    pay(ScriptedBank.QUICK);
+    refundPart(1000);
+    BANK.stopListingRefunds(name);
+
+    assertThat(addSeat().code()).isEqualTo("PROVIDER_SILENT");
+  }
+
+  @Test
   void shouldRejectARefundAfterItsPeriod() {
     pay(ScriptedBank.QUICK);
     server.advance(PAST_PERIOD);

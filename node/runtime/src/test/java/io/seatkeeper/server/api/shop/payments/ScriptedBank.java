@@ -12,8 +12,10 @@ import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.payment.Standing;
+import io.seatkeeper.server.payment.UnansweredException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -34,6 +36,8 @@ public final class ScriptedBank implements PaymentProvider {
 
   private final Map<OrderName, Standing> payments = new HashMap<>();
   private final Map<String, List<MadeRefund>> refunds = new HashMap<>();
+  private final Map<OrderName, Integer> lookups = new HashMap<>();
+  private final Set<OrderName> unlisted = new HashSet<>();
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
 
   public PaymentSettings settings() {
@@ -42,6 +46,20 @@ public final class ScriptedBank implements PaymentProvider {
 
   private static String paymentOf(OrderName order) {
     return "pi_" + order.reference() + (order.difference().isEmpty() ? "" : "_more");
+  }
+
+  /** The money arrives without a notification. */
+  synchronized void arriveSilently(OrderName order) {
+    payments.put(order, new Standing.Taken(paymentOf(order)));
+  }
+
+  /** From now on, requests for the order's refunds get no answer. */
+  synchronized void stopListingRefunds(OrderName order) {
+    unlisted.add(order);
+  }
+
+  synchronized int lookupCount(OrderName order) {
+    return lookups.getOrDefault(order, 0);
   }
 
   public synchronized void arrive(OrderName order) {
@@ -107,33 +125,41 @@ public final class ScriptedBank implements PaymentProvider {
 
   @Override
   public Standing refund(Charge charge) {
-    PartRefund whole = refundPart(charge, charge.amount(), Set.of());
-    return whole.finished()
-        ? new Standing.Returned(charge.payment(), whole.refund())
-        : find(charge);
+    String payment = paymentOf(charge.name());
+    PartRefund whole = findOrStartRefund(payment, charge.amount(), Set.of());
+    return whole.finished() ? new Standing.Returned(payment, whole.refund()) : find(charge);
   }
 
   @Override
-  public synchronized PartRefund refundPart(Charge charge, long amount, Set<String> known) {
-    List<MadeRefund> all = refundsOf(charge.payment());
+  public PartRefund refundPart(Charge charge, long amount, Set<String> known) {
+    return findOrStartRefund(charge.payment(), amount, known);
+  }
+
+  private synchronized PartRefund findOrStartRefund(
+      String payment, long amount, Set<String> known) {
+    List<MadeRefund> all = refundsOf(payment);
     for (MadeRefund made : all) {
       if (made.state() != MadeRefund.State.FAILED && !known.contains(made.refund())) {
         return new PartRefund(
             made.refund(), made.amount(), made.state() == MadeRefund.State.RETURNED);
       }
     }
-    String refund = "re_" + charge.payment() + all.size();
+    String refund = "re_" + payment + all.size();
     all.add(new MadeRefund(refund, amount, MadeRefund.State.UNDER_WAY));
     return new PartRefund(refund, amount, false);
   }
 
   @Override
   public synchronized List<MadeRefund> refunds(Charge charge, String payment) {
+    if (unlisted.contains(charge.name())) {
+      throw new UnansweredException("The bank is down.");
+    }
     return List.copyOf(refundsOf(payment));
   }
 
   @Override
   public synchronized Standing find(Charge charge) {
+    lookups.merge(charge.name(), 1, Integer::sum);
     return payments.getOrDefault(charge.name(), new Standing.Unknown());
   }
 
