@@ -389,9 +389,9 @@ describe("a link's source", () => {
 
   /** Buys from a node that first gives some rejections, and returns the source of each request. */
   async function sourcesSent(test, ...rejections) {
-    const { node, browser, tab } = await buyerIn('choosing');
     globalThis.location.search = `?utm_source=news&ref=poster&code=secret&utm_term=${'x'.repeat(501)}`;
     test.after(() => (globalThis.location.search = ''));
+    const { node, browser, tab } = await buyerIn('choosing');
     const answer = node.answer.bind(node);
     const { mock } = test.mock.method(node, 'answer', (...request) => (request[1].endsWith('/purchases') && rejections.shift()) || answer(...request));
 
@@ -405,6 +405,19 @@ describe("a link's source", () => {
   it('should be sent with the order', async (test) => {
     assert.deepEqual(await sourcesSent(test), [SOURCE]);
   });
+
+  for (const [state, search, source] of [['paying', '', { ref: 'poster' }], ['paying', '?ref=radio', { ref: 'radio' }], ['paid', '', undefined]]) {
+    it(`should be ${source?.ref} for a buyer who is ${state} and comes back by "${search}"`, async (test) => {
+      globalThis.location.search = '?ref=poster';
+      test.after(() => (globalThis.location.search = ''));
+      const { browser, tab } = await buyerIn(state);
+
+      globalThis.location.search = search;
+      await tab.load();
+
+      assert.deepEqual([tab, await browser.newTab()].map(({ shop }) => shop.wish.source), [source, source]);
+    });
+  }
 
   it('should be left out for an older node', async (test) => {
     assert.deepEqual(await sourcesSent(test, UNKNOWN), [SOURCE, undefined]);

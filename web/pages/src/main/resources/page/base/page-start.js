@@ -16,11 +16,14 @@ const page = document.querySelector('[event]');
 /** @param {string} attribute */
 const named = (attribute) => encodeURIComponent(page?.getAttribute(attribute) ?? '');
 
+/** Without what the payment provider appends after a redirect, which the API rejects. */
+const [query] = location.search.split('&payment_');
+
 /** What each page reads first, below its event's path; early-answers.js hands it out. @type {Record<string, string[]>} */
 const FIRST = {
   'seat-page': ['/chart', '/overview'],
   'waiting-line': ['/line'],
-  'order-page': [`/orders/${named('order')}${location.search}`, `/orders/${named('order')}/tickets?after=0&${location.search.slice(1)}`, '/overview'],
+  'order-page': [`/orders/${named('order')}${query}`, `/orders/${named('order')}/tickets?after=0&${query.slice(1)}`, '/overview'],
 };
 
 /** @param {string} address */

@@ -1,5 +1,4 @@
 // @ts-check
-import { linkSource } from './link-source.js';
 import { pause, waitMillis } from './patience.js';
 import { wordsOf } from './refusal-words.js';
 import { Refusal, randomKey } from './shop-desk.js';
@@ -38,7 +37,7 @@ export function buyChosen(shop) {
 async function startPurchase(shop) {
   const { basket, lease, till } = shop;
   const token = lease.issuedToken ? { holdToken: lease.issuedToken } : { holdMillis: lease.wholeMillis, ...shop.buyer };
-  const body = { ...token, items: basket.items(shop.selected), ...shop.terms.coded(), ...shop.code.coded(), source: linkSource() };
+  const body = { ...token, items: basket.items(shop.selected), ...shop.terms.coded(), ...shop.code.coded(), source: shop.source };
   // After a reload, the token of a rejected hold would be found empty, and end this request with it.
   lease.token = '';
   till.opening = { key: randomKey(), body, holds: true };

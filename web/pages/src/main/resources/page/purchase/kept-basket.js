@@ -15,7 +15,7 @@ const PREFIX = 'seatkeeper:basket:';
  */
 /**
  * @typedef {{types?: any[], opening?: import('./till.js').Opening | null, order?: Name | null, asked?: boolean, methods?: string[], token?: string, paid?: Name[]}} Till
- * @typedef {{token?: string, held?: any[], code?: string, price?: string, till?: Till}} Kept
+ * @typedef {{token?: string, held?: any[], code?: string, price?: string, source?: Record<string, string>, till?: Till}} Kept
  * @typedef {import('./shop.js').Shop} Shop
  */
 

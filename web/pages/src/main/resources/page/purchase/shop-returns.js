@@ -17,12 +17,13 @@ export class ShopReturns {
 
   /** Keeps what is the visitor's now; answers whether it outlasts a reload. */
   keep() {
-    const { memory, basket, lease, till, code, terms } = this.shop;
+    const { memory, basket, lease, till, code, terms, source } = this.shop;
     return memory.write({
       token: lease.token,
       held: basket.named(basket.held),
       code: terms.presaleCode,
       price: code.typed,
+      source: lease.token ? source : undefined,
       till: { types: basket.keptTypes(), ...till.kept() },
     });
   }
@@ -44,6 +45,7 @@ export class ShopReturns {
     // What is kept from now on names all of it, whether it has been looked up or not.
     lease.token = lease.given || (kept.token ?? '');
     shop.basket.rememberTypes(kept.till?.types ?? []);
+    shop.source ??= kept.source;
     till.remember(kept.till ?? {});
     terms.useCode(kept.code || terms.presaleCode);
     terms.learned ??= terms.learn();

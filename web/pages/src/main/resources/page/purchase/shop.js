@@ -73,8 +73,14 @@ export class Shop extends EventTarget {
     this.offer = null;
     /** What was held until its time was over. @type {import('./shop-offer.js').Lapsed | null} */
     this.lapsed = null;
-    /** What the buyer has typed, for the next order. @type {{name: string, mail: string, marketingConsent?: boolean, answers?: Record<string, string>} | undefined} */
+    /**
+     * What the buyer has typed, for the next order. After a redirect, it has the form in which the API returns it.
+     * @type {{name: string, mail: string, marketingConsent?: boolean, answers?: Record<string, string>,
+     *   marketingConsentAt?: string, checkout?: {answers: {key: string, answer: string}[]}} | undefined}
+     */
     this.person = undefined;
+    /** Kept with the basket, because the way back from a bank has lost the link's parameters. */
+    this.source = linkSource();
     /** Whether a card was declined, and the seats are still held. */
     this.declined = false;
     this.busy = false;
@@ -299,7 +305,7 @@ export class Shop extends EventTarget {
 
   /** An order of all that is held, as the API asks for it. */
   get wish() {
-    return { holdToken: this.lease.token, items: this.basket.items(), ...this.terms.coded(), ...this.code.coded(), source: linkSource() };
+    return { holdToken: this.lease.token, items: this.basket.items(), ...this.terms.coded(), ...this.code.coded(), source: this.source };
   }
 
   checkOut() {

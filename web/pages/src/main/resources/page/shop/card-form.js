@@ -20,6 +20,15 @@ const LOAD_MILLIS = 15_000;
 const WITH_DECIMALS = new Set(['ISK', 'UGX']);
 const WHOLE = new Set(['MGA']);
 
+/**
+ * The methods beside cards that take a total.
+ * @param {import('./way-choice.js').Offered} way
+ * @param {number} total
+ */
+export function methodsFor({ methods = [] }, total) {
+  return methods.filter(({ minAmount = 0, maxAmount = total }) => minAmount <= total && total <= maxAmount);
+}
+
 /** The provider's payment form. Neither this page nor the node sees what the buyer enters. */
 export class CardForm {
   /**
@@ -69,7 +78,7 @@ export class CardForm {
    */
   async show(payable, ways = null) {
     const { order, total, currency, link = '' } = payable;
-    const methods = (this.cardsOnly ? [] : ways ?? []).flatMap((way) => way.methods ?? []).filter(({ minAmount = 0, maxAmount = total }) => minAmount <= total && total <= maxAmount).map(({ method }) => method);
+    const methods = (this.cardsOnly ? [] : ways ?? []).flatMap((way) => methodsFor(way, total)).map(({ method }) => method);
     const shown = [order, ...methods].join();
     if (this.shown === shown) {
       return;

@@ -2,6 +2,7 @@ import { LitElement, html, nothing } from 'lit';
 import { DifferenceTill } from './difference-till.js';
 import { CalledOff } from './called-off.js';
 import { fetchEarly, prefetch } from './early-answers.js';
+import { KeptBasket } from './kept-basket.js';
 import './language-choice.js';
 import { dropBankWords } from './later-cards.js';
 import './legal-links.js';
@@ -80,6 +81,9 @@ export class OrderPage extends LitElement {
     /** Whether a bank or wallet has sent the buyer here. */
     this.returned = new URLSearchParams(location.search).has('payment_intent');
     dropBankWords();
+    const { token, till } = new KeptBasket(location.origin, this.event).read(true);
+    /** Banking apps may return to another browser, whose event page knows nothing of the purchase. */
+    this.hasBasket = Boolean(token || till?.order);
     // A live sale without a card form has only test cards to offer.
     this.till = this.key && (this.cardScript || this.key.startsWith('pk_test_')) ? new DifferenceTill(this, this.key, this.cardKey, this.cardScript) : null;
     prefetch(`/v1/events/${encodeURIComponent(this.event)}`, { sale: '/sale', show: '/show', taxes: '/taxes' }, fetchForOffline);
@@ -113,7 +117,7 @@ export class OrderPage extends LitElement {
       if (this.returned && again === ASK_AGAIN_MILLIS && performance.now() - this.knownAt < ASK_CALMLY_MILLIS) {
         again = ASK_SOON_MILLIS;
       }
-      if (this.returned && document.state === 'open' && !document.paymentMethod) {
+      if (this.returned && this.hasBasket && document.state === 'open' && !document.paymentMethod) {
         // The event's page finishes a card payment after 3-D Secure.
         location.replace(`/e/${encodeURIComponent(document.event)}`);
       }
@@ -196,7 +200,7 @@ export class OrderPage extends LitElement {
       <div class="state ${booked ? 'good' : 'warn'} ${known.state === 'captured' && !known.corrected ? 'paid' : ''}" role="status"><b id="state">${booked && this.returned ? text('going') : title}</b>
         ${passedOn ? nothing : html`<p>${means}</p>`}${left > 0 ? html`<p>${text('leftToPay', { time: countdown(left) })}</p>` : nothing}</div>
       ${booked && this.address ? html`<p class="event" id="mailed">${text('mailedTickets', { address: this.address })}</p>` : nothing}
-      ${known.paymentMethod && ['open', 'failed'].includes(known.state) ? html`<a id="back-to-checkout" href="/e/${encodeURIComponent(known.event)}">${text('backToCheckout')}</a>` : nothing}
+      ${(known.paymentMethod || this.returned) && ['open', 'failed'].includes(known.state) ? this.renderRetry(known) : nothing}
       ${this.calledOff.render()} ${this.renderResold(known)}
       ${booked ? html`<mail-confirmation .event=${this.event} .order=${this.order}></mail-confirmation>` : nothing}
       ${GOOD.has(known.state) && !coming && !passedOn && !this.tickets?.tickets.length ? renderPlaces(known) : nothing}
@@ -204,6 +208,13 @@ export class OrderPage extends LitElement {
         ${this.key ? html`<reservation-cancel .order=${known} .key=${this.key} @cancelled=${({ detail }) => this.take(detail)}></reservation-cancel>` : nothing}` : nothing}
       ${this.eventGone || known.awaited ? nothing : this.renderTickets(known.state)}
       ${coming ? nothing : this.renderMoney(known)}`;
+  }
+
+  renderRetry({ event, state }) {
+    if (this.hasBasket) {
+      return html`<a id="back-to-checkout" href="/e/${encodeURIComponent(event)}">${text('backToCheckout')}</a>`;
+    }
+    return this.returned && state === 'failed' ? html`<p class="event" id="retry-elsewhere">${text('retryElsewhere')}</p>` : nothing;
   }
 
   /** The amounts are the whole order's, which may have had other refunds. */

@@ -16,8 +16,9 @@ const text = textsOf('shop');
  * @param {string} organiser
  */
 export function renderQuestions({ till: { ways: { checkout } }, person }, busy, organiser) {
-  return html`${checkout.questions?.map((question) => renderQuestion(question, person?.answers?.[question.key] ?? '', busy))}
-    ${checkout.asksMarketingConsent ? html`<label class="tick"><input type="checkbox" id="marketing" name="marketing" ?checked=${person?.marketingConsent} ?disabled=${busy}>
+  const answerTo = (/** @type {Question} */ { key }) => person?.answers?.[key] ?? person?.checkout?.answers.find((each) => each.key === key)?.answer ?? '';
+  return html`${checkout.questions?.map((question) => renderQuestion(question, answerTo(question), busy))}
+    ${checkout.asksMarketingConsent ? html`<label class="tick"><input type="checkbox" id="marketing" name="marketing" ?checked=${person?.marketingConsent ?? Boolean(person?.marketingConsentAt)} ?disabled=${busy}>
       ${organiser ? text('marketingConsentOf', { organiser }) : text('marketingConsent')}</label>` : nothing}`;
 }
 

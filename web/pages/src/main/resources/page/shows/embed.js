@@ -74,7 +74,9 @@
 
     /** @param {string[]} attributes */
     parameters(...attributes) {
-      return new URLSearchParams(attributes.map((name) => [name, this.getAttribute(name)?.trim() ?? '']).filter(([, value]) => value));
+      // Sites write their language with its region, such as de-CH.
+      const valueOf = (/** @type {string} */ name) => (name === 'lang' ? this.lang.split(/[-_]/)[0].toLowerCase() : this.getAttribute(name) ?? '').trim();
+      return new URLSearchParams(attributes.map((name) => [name, valueOf(name)]).filter(([, value]) => value));
     }
 
     /** @param {MessageEvent} message */

@@ -243,6 +243,11 @@ class EmbeddedShopTest {
   }
 
   @Test
+  void shouldAcceptALanguageWithItsRegion() {
+    assertThat(embed("event=gala lang=de-CH", "").getAttribute("html", "lang")).isEqualTo("de");
+  }
+
+  @Test
   void shouldLeadIntoTheWaitingRoom() {
     putOnSale("rush", "Rush", 8);
     server.put("/v1/events/rush/waiting-room", "{'on':true}");

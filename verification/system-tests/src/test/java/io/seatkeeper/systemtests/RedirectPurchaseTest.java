@@ -45,10 +45,15 @@ class RedirectPurchaseTest {
             Mode.LIVE,
             StripeProvider.settings(
                 StripeSettings.of(KEYS).withFake(stripe.url()), new Scheduler(TimeSource.SYSTEM)));
-    server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
+    putOnSale("gala", 4500);
+  }
+
+  private static void putOnSale(String event, int price) {
+    server.putOnSale(event, "Gala", SmallHall.drawing(), "");
     server.put(
-        "/v1/events/gala/prices",
-        "{'currency':'EUR','feePerTicket':0,'feePerOrder':0,'ticketTypes':[{'key':'adult','name':'Adult'}],'prices':[{'category':'stalls','ticketType':'adult','amount':4500}]}");
+        "/v1/events/" + event + "/prices",
+        "{'currency':'EUR','feePerTicket':0,'feePerOrder':0,'ticketTypes':[{'key':'adult','name':'Adult'}],'prices':[{'category':'stalls','ticketType':'adult','amount':%d}]}"
+            .formatted(price));
   }
 
   @BeforeEach
@@ -88,6 +93,7 @@ class RedirectPurchaseTest {
       bankApp.find(".state.paid").waitFor();
       assertThat(stripe.taken(bankApp.find("#order").textContent())).isEqualTo(9000);
       assertThat(bankApp.page().url()).doesNotContain("secret");
+      assertThat(bankApp.consoleErrors()).noneMatch(error -> error.contains("payment_intent"));
     }
   }
 
@@ -137,5 +143,64 @@ class RedirectPurchaseTest {
 
     buyer.find("iframe[src$='#card,paypal']").waitFor();
     payByCard();
+  }
+
+  @Test
+  void shouldOfferNoCheckoutInABrowserWithoutTheBasket() {
+    try (PageVisitor bankApp = new PageVisitor(browser, Look.PHONE)) {
+      bankApp.page().navigate(leaveFor("ideal"));
+      bankApp.click("#refuse");
+
+      bankApp.find("#retry-elsewhere").waitFor();
+      assertThat(bankApp.find("#back-to-checkout").count()).isZero();
+    }
+  }
+
+  @Test
+  void shouldAwaitACardPaymentInAnotherBrowser() {
+    Object link = buyer.find("seat-page").evaluate("page => page.shop.till.order.link");
+    inForm("#number").fill(FakeStripeCard.APPROVED.number());
+    buyer.click("#pay");
+    try (PageVisitor bankApp = new PageVisitor(browser, Look.PHONE)) {
+      bankApp.page().navigate(server.url(link + "&payment_intent=pi_1"));
+      bankApp.awaitText("Not paid yet");
+
+      buyer.page().frameLocator("iframe[title='Your bank']").locator("#approve").click();
+
+      bankApp.find(".state.paid").waitFor();
+    }
+  }
+
+  @Test
+  void shouldNotNameAMethodThatCannotTakeTheTotal() {
+    server.put("/v1/payment-methods", "{'methods':['ideal','klarna']}");
+    putOnSale("ball", 300_000);
+    server.put("/v1/events/ball/payment-ways", "{'counter':{'days':3}}");
+
+    buyer.open(server.url("/e/ball")).click("#best");
+    buyer.click("#checkout");
+
+    assertThat(buyer.find(".ways").innerText()).contains("iDEAL").doesNotContain("Klarna");
+  }
+
+  @Test
+  void shouldKeepTheAnswersForTheNextAttempt() {
+    putOnSale("dinner", 4500);
+    server.put(
+        "/v1/events/dinner/checkout",
+        "{'asksMarketingConsent':true,'questions':[{'key':'diet','label':'Diet','type':'text'}]}");
+    buyer.open(server.url("/e/dinner")).click("#best");
+    buyer.click("#checkout");
+    buyer.find("#buyer-mail").fill("ada@example.org");
+    buyer.find("#answer-diet").fill("Vegan");
+    buyer.click("#marketing");
+    leaveFor("ideal");
+    buyer.click("#refuse");
+
+    buyer.click("#back-to-checkout");
+    buyer.click("#checkout");
+
+    assertThat(buyer.find("#answer-diet").inputValue()).isEqualTo("Vegan");
+    assertThat(buyer.find("#marketing").isChecked()).isTrue();
   }
 }
