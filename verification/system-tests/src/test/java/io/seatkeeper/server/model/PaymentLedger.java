@@ -51,6 +51,7 @@ final class PaymentLedger {
     Due due = Due.NO_TICKETS;
     boolean approvedLate;
     boolean abandoned;
+    boolean paidToStaff;
     boolean followsAbandoned;
     boolean returned;
     boolean cancelled;
@@ -132,6 +133,9 @@ final class PaymentLedger {
    * Lets the bank approve a payment, and predicts the result. False if the payment was cancelled.
    */
   boolean approve(Checkout checkout) {
+    if (checkout.paidToStaff) {
+      return cluster.stripe.approve(checkout.secret, true);
+    }
     boolean late = !isOpen(checkout);
     List<Checkout> undecided =
         checkouts.stream()
@@ -181,7 +185,13 @@ final class PaymentLedger {
     }
     boolean free =
         late.seats.stream().allMatch(seat -> get("/objects/" + seat).json("status").equals("free"));
-    return free && again.stream().noneMatch(this::isOpen) ? Due.TICKETS : Due.EITHER;
+    boolean hasOthers =
+        checkouts.stream()
+            .anyMatch(
+                other -> other.buyer.equals(late.buyer) && other.hadTickets && !other.cancelled);
+    return (free && !hasOthers && again.stream().noneMatch(this::isOpen))
+        ? Due.TICKETS
+        : Due.EITHER;
   }
 
   /** A restore drops the orders that nobody has begun to pay. */
@@ -199,12 +209,16 @@ final class PaymentLedger {
       String shown = checkout.reference + " is " + state;
       boolean tickets = state.equals("captured");
       Fault.require(
-          "every order settles", !Set.of("open", "confirmed", "refund-due").contains(state), shown);
+          "every order settles",
+          !Set.of("open", "confirmed").contains(state)
+              && (checkout.paidToStaff || !state.equals("refund-due")),
+          shown);
       Fault.require(
           "no authorisation stays open", cluster.stripe.reserved(checkout.reference) == 0, shown);
       Fault.require(
           "a captured payment ends in tickets or a refund, and is taken once",
-          cluster.stripe.taken(checkout.reference) == (tickets ? order.number("total") : 0),
+          cluster.stripe.taken(checkout.reference)
+              == ((tickets && !checkout.paidToStaff) ? order.number("total") : 0),
           shown);
       Fault.require(
           "the order ends with " + checkout.due,
@@ -214,7 +228,7 @@ final class PaymentLedger {
           "no redirect stays open",
           checkout.bank != Bank.WAITING || !cluster.stripe.awaitsBuyer(checkout.secret),
           shown);
-      if (checkout.bank == Bank.APPROVED) {
+      if (checkout.bank == Bank.APPROVED && !checkout.paidToStaff) {
         Fault.requireEqual(
             "an order keeps its method",
             new JsonObject(order.body())
@@ -262,6 +276,10 @@ final class PaymentLedger {
           state == OrderState.CAPTURED
               ? "tickets"
               : state == OrderState.REFUNDED ? "refund" : "no charge";
+      if (each.paidToStaff) {
+        all.add("paid to staff while at the bank");
+        continue;
+      }
       boolean approved = each.bank == Bank.APPROVED;
       Map.of(
               "approved in time",

@@ -135,12 +135,13 @@ final class PaymentScenario {
     } else if (checkout.bank == Bank.NOT_ASKED) {
       pay(checkout, choices);
     } else {
-      switch (choices.nextInt(7)) {
-        case 0 -> abandon(shopper, checkout);
-        case 1 -> {
+      switch (choices.nextInt(14)) {
+        case 0, 3 -> abandon(shopper, checkout);
+        case 1, 4 -> {
           succeeded(buyerStep(checkout, "payment", new JsonObject()));
           checkout.returned = true;
         }
+        case 2 -> payStaff(checkout);
         default -> log.add(checkout.reference + ": the buyer stays away");
       }
     }
@@ -234,6 +235,21 @@ final class PaymentScenario {
       checkout.abandoned = true;
       shopper.hasAbandoned = true;
       shopper.checkout = null;
+    }
+  }
+
+  /** The bank's money, if it still arrives, is then a second payment. */
+  private void payStaff(Checkout checkout) {
+    if (checkout.bank == Bank.PROCESSING && !checkout.predatesRestore) {
+      Response paid =
+          send(
+              "POST",
+              "/orders/" + checkout.reference + "/payments",
+              cluster.leader().secretKey(),
+              JsonObject.of("payment", "cash"));
+      checkout.paidToStaff = true;
+      checkout.due =
+          succeeded(paid).json("state").equals("captured") ? Due.TICKETS : Due.NO_TICKETS;
     }
   }
 
