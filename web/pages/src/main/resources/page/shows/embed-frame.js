@@ -13,7 +13,8 @@ if (theme !== 'auto') {
 }
 
 function reportHeight() {
-  parent.postMessage({ type: 'seatkeeper:resize', height: Math.ceil(document.body.getBoundingClientRect().height), title: document.title }, '*');
+  const sells = main.querySelector('a') !== null;
+  parent.postMessage({ type: 'seatkeeper:resize', height: Math.ceil(document.body.getBoundingClientRect().height), title: document.title, sells }, '*');
 }
 
 function prepareLinks() {

@@ -18,7 +18,7 @@
 
   class SeatkeeperShop extends HTMLElement {
     static get observedAttributes() {
-      return ['event', 'run', 'lang', 'theme', 'code', 'ref'];
+      return ['event', 'run', 'lang', 'theme', 'code', 'source'];
     }
 
     constructor() {
@@ -47,7 +47,7 @@
       }
     }
 
-    /** The link stays until the frame reports its height, so nobody sees the browser's error page. */
+    /** The link stays until the frame has links of its own. Nobody sees the browser's error page. */
     load() {
       this.frame = Object.assign(document.createElement('iframe'), { src: this.frameUrl() });
       this.frame.style.cssText = 'display: block; width: 100%; height: 0; border: 0; border-radius: 18px; visibility: hidden';
@@ -59,15 +59,16 @@
       const event = this.getAttribute('event')?.trim();
       const query = this.parameters('run', 'lang');
       sites().forEach((site) => query.append('site', site));
-      const options = this.parameters('theme', 'lang', 'code', 'ref');
+      const options = this.parameters('theme', 'lang', 'code');
       for (const [name, value] of new URLSearchParams(location.search)) {
         // A plain `code` may be the site's own, for example from a login.
         if (value && /^(utm_\w+|ref|seatkeeper_code)$/.test(name)) {
           options.set(name.replace('seatkeeper_', ''), value);
         }
       }
-      if (!options.has('ref') && !options.has('utm_source') && location.hostname) {
-        options.set('ref', location.hostname.replace(/^www\./, ''));
+      const source = this.getAttribute('source')?.trim() || location.hostname.replace(/^www\./, '');
+      if (!options.has('ref') && !options.has('utm_source') && source) {
+        options.set('ref', source);
       }
       return `${origin}${event ? `/e/${encodeURIComponent(event)}` : ''}/embed?${query}#${options}`;
     }
@@ -89,7 +90,9 @@
         frame.title = data.title;
         frame.style.height = `${data.height}px`;
         frame.style.visibility = '';
-        this.fallback.remove();
+        if (data.sells) {
+          this.fallback.remove();
+        }
       } else if (data?.type === 'seatkeeper:purchase') {
         this.dispatchEvent(new CustomEvent(data.type, { detail: data.purchase, bubbles: true, composed: true }));
       }

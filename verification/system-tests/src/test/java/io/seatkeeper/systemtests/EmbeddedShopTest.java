@@ -61,7 +61,7 @@ class EmbeddedShopTest {
   private static HttpServer website;
   private static volatile String pasted = "";
 
-  @AutoClose private final PageVisitor visitor = new PageVisitor(browser, Look.PHONE);
+  @AutoClose private PageVisitor visitor;
 
   @BeforeAll
   static void start() throws IOException {
@@ -98,6 +98,7 @@ class EmbeddedShopTest {
 
   @BeforeEach
   void allowTheWebsite() {
+    visitor = new PageVisitor(browser, Look.PHONE);
     server.put("/v1/embed-sites", "{'sites':['%s']}".formatted(site()));
   }
 
@@ -283,6 +284,7 @@ class EmbeddedShopTest {
     Frame frame = embed("event=gala", "");
 
     assertThat(frame.locator("main").innerText()).contains("can’t be shown", "allow " + site());
+    assertThat(visitor.page().locator("seatkeeper-shop > a").isVisible()).isTrue();
     Accessibility.assertAccessible(frame, "a site that is not allowed");
     visitor.picture("embed-denied");
   }
