@@ -34,6 +34,7 @@ class TimeRulesTest {
   /** They choose the time source of a node, a gateway or a command. */
   private static final Set<String> COMPOSITION_ROOTS =
       Set.of(
+          "AdminCommand",
           "Configuration",
           "ClusterAutoJoinCommand",
           "GatewayServer",
