@@ -70,7 +70,7 @@ export function renderPayment(shop, order, organiser) {
 
 /** The countdown is out of sight at a bank's or wallet's site. @param {Shop} shop */
 function renderKeptUntil({ till: { ways }, remainingMillis }) {
-  const time = timeAt(new Date(Date.now() + remainingMillis).toISOString(), Intl.DateTimeFormat().resolvedOptions().timeZone, { timeStyle: 'short' });
+  const time = timeAt(new Date(Date.now() + remainingMillis).toISOString(), undefined, { timeStyle: 'short' });
   return ways.chosen.methods ? html`<p class="hint" id="kept-until">${text('keptWhileAway', { time })}</p>` : nothing;
 }
 

@@ -69,7 +69,7 @@ export function amountOf(amount, currency, digits, shown = digits) {
 /**
  * A time as a venue's clock shows it.
  * @param {string | number} at
- * @param {string} timeZone
+ * @param {string | undefined} timeZone
  * @param {Intl.DateTimeFormatOptions} parts
  */
 export function timeAt(at, timeZone, parts) {

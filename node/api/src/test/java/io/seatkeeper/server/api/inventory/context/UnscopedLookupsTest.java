@@ -18,6 +18,7 @@ class UnscopedLookupsTest {
   private static final List<String> PUBLIC =
       List.of(
           "Api",
+          "EventListingCache",
           "QueueStatusCache",
           "QueueSigningKeys",
           "ShopRedirectPasses",
