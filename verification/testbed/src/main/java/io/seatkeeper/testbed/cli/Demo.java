@@ -135,7 +135,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
       display.println(
           "The box office: " + front + "/admin (the secret key is in " + keysFile + ")");
       if (options.waitingRoom()) {
-        display.println(DemoWaitingRoom.invitationText(options.fans()));
+        display.println(DemoWaitingRoom.invitationText(options.fans(), urls.size()));
       } else {
         scheduleSale(events.getFirst());
       }
@@ -182,7 +182,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
       for (String event : events) {
         setup.awaitEverywhere(event);
         if (options.waitingRoom()) {
-          DemoWaitingRoom.open(setup, event, options.exitWhenSoldOut());
+          DemoWaitingRoom.open(setup, event, urls.size(), options.exitWhenSoldOut());
         }
       }
     }
