@@ -8,9 +8,12 @@ import io.seatkeeper.server.wire.JsonTree.Spot;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** Bodies that are not what their route takes. */
@@ -140,7 +143,15 @@ final class BodyMutations {
   private static void addField(Draft draft, SampleRequest sample, RandomGenerator random) {
     JsonTree tree = tree(sample);
     Object value = pick(List.of(1L, "x", List.of(), new Raw("null")), random);
-    pick(tree.objects(), random).put(pick(UNKNOWN_FIELDS, random), value);
+    // Maps such as metadata take any key.
+    Set<Object> maps = Collections.newSetFromMap(new IdentityHashMap<>());
+    for (Spot spot : spots(tree, sample)) {
+      if (spot.shape() instanceof JsonShape.Pairs && spot.container() instanceof Map<?, ?> parent) {
+        maps.add(parent.get(spot.step()));
+      }
+    }
+    pick(tree.objects().stream().filter(object -> !maps.contains(object)).toList(), random)
+        .put(pick(UNKNOWN_FIELDS, random), value);
     set(draft, tree);
   }
 
