@@ -19,7 +19,7 @@ step_up() {
   machine boot hub
   start_docker hub
   mkdir -p .docker/cli-plugins
-  ln -s "$TOOLS/bin/docker-compose" .docker/cli-plugins/
+  ln -s "$TOOLS/conda/bin/docker-compose" .docker/cli-plugins/
   # A copy, because the manual has the operator write .env there.
   rm deploy
   cp -r "$repository"/{deploy,docs} .

@@ -38,8 +38,10 @@ if [[ " $* " == *' systemd '* ]]; then
 fi
 [[ $* != systemd ]] || exit 0
 
-if [[ ! -x $TOOLS/bin/nomad ]]; then
-  micromamba create --yes --quiet --prefix "$TOOLS" --override-channels --channel conda-forge nomad=1.11.3 \
+# micromamba refuses a folder that holds anything else.
+if [[ ! -x $TOOLS/conda/bin/nomad ]]; then
+  rm -rf "$TOOLS/conda"
+  micromamba create --yes --quiet --prefix "$TOOLS/conda" --override-channels --channel conda-forge nomad=1.11.3 \
     kubernetes-server=1.34.3 kubernetes-client=1.34.3 kubernetes-helm=4.2.0 etcd=3.4.16 coredns=1.8.4 docker-compose
 fi
 

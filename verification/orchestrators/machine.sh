@@ -14,7 +14,7 @@ disk=$LAB/$name
 environment=(env -i "LAB=$LAB" "TOOLS=$TOOLS" "HOME=$LAB" "KUBECONFIG=$LAB/kubeconfig" LANG=C.UTF-8
   NOMAD_ADDR=http://10.0.0.100:4646 CHECKPOINT_DISABLE=1 NOMAD_CLI_SHOW_HINTS=0
   "LD_LIBRARY_PATH=$TOOLS/debian/lib/x86_64-linux-gnu"
-  "PATH=$TOOLS/bin:$TOOLS/debian/usr/bin:$TOOLS/debian/usr/sbin:/usr/sbin:/usr/bin")
+  "PATH=$TOOLS/conda/bin:$TOOLS/debian/usr/bin:$TOOLS/debian/usr/sbin:/usr/sbin:/usr/bin")
 
 # The shell of an operator on a machine with systemd. It lacks the capabilities that would reach the host's kernel, clock or devices.
 as_operator=(setpriv --bounding-set '-sys_module,-sys_rawio,-sys_time,-sys_boot,-syslog,-wake_alarm,-audit_control,-audit_read,-audit_write'
