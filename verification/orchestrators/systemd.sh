@@ -1,7 +1,8 @@
 # shellcheck shell=bash disable=SC2154,SC2034 # suite.sh sets and reads the variables
-# The units under Debian's systemd, on machines without Java: a standalone node (m1), three nodes with a gateway (m1 to m4), and the archive (m5).
+# The units under Debian's systemd, on machines without Java. From the package: a standalone node (m1), and three nodes with a gateway
+# (m1 to m4). From the archive: a standalone node, which then grows into three.
 
-steps=(install first-sale kill backups wrong-setting power-failure upgrade remove cluster restarts archive)
+steps=(install first-sale kill backups wrong-setting power-failure upgrade remove cluster restarts archive conversion)
 
 node=seatkeeper@n1
 gateway=seatkeeper-gateway@g1
@@ -12,6 +13,13 @@ members() { on m1 runuser -u seatkeeper -- seatkeeper admin members --config /et
 all_ready() { is_ready m1 && is_ready m2 && is_ready m3; }
 
 install_package() { follow "$1" install 'apt install ./' "/^apt/!d; s/amd64/$architecture/"; }
+
+# install_archive MACHINE: on a new machine, and without the optional class cache, which the package has covered.
+install_archive() {
+  new_machine "$1" "$TOOLS/system"
+  cp "$packages"/seatkeeper-*-linux-"$architecture".tar.gz "$1/root/root/seatkeeper-VERSION-linux-$architecture.tar.gz"
+  follow "$1" install 'mkdir -p /opt/seatkeeper' "/ prepare$/d; s/amd64/$architecture/"
+}
 
 # sell MACHINE TARGET: with the keys that n1 has written there.
 sell() {
@@ -24,6 +32,11 @@ sell() {
 configure() {
   { manual_block install 'workspace: {mode: live}' "s/\bn1\b/$2/" && cat; } | write "$1" "/etc/seatkeeper/$2.yaml"
   spare_processors "$1" "$2"
+}
+
+# cluster_settings NUMBER: the manual's, for that node, with a port for gateways.
+cluster_settings() {
+  manual_block cluster 'node: {name: n1}' "s/\bn1\b/n$1/g; s/address: 10.0.0.1(.*)/address: 10.0.0.$1\1\n  gateway-port: 7201/"
 }
 
 # certify MACHINE INSTANCE
@@ -157,7 +170,7 @@ step_cluster() {
   for n in 1 2 3; do
     new_machine "m$n" installed
     certify "m$n" "n$n"
-    manual_block cluster 'node: {name: n1}' "s/\bn1\b/n$n/g; s/address: 10.0.0.1(.*)/address: 10.0.0.$n\1\n  gateway-port: 7201/" | configure "m$n" "n$n"
+    cluster_settings "$n" | configure "m$n" "n$n"
   done
   follow m1 cluster 'admin init'
   follow m2 cluster 'admin join'
@@ -191,18 +204,34 @@ step_restarts() {
   on m4 systemctl restart "$gateway"
   finish restart-gateway outage
   stop_buyers
-  for name in m{1..4}; do machine crash "$name"; done
+  for name in m{1..4}; do
+    machine crash "$name"
+    mv "$name" "cluster-$name"
+  done
 }
 
 step_archive() {
-  new_machine m5 "$TOOLS/system"
-  cp "$packages"/seatkeeper-*-linux-"$architecture".tar.gz "m5/root/root/seatkeeper-VERSION-linux-$architecture.tar.gz"
-  # Without the optional class cache, which the package has covered.
-  follow m5 install 'mkdir -p /opt/seatkeeper' "/ prepare$/d; s/amd64/$architecture/"
-  configure m5 n1 </dev/null
-  on m5 systemctl enable --now "$node"
-  is_confined m5 "$node" 400
-  sell m5 10.0.0.5:8080
-  back_up m5
+  install_archive m1
+  configure m1 n1 </dev/null
+  on m1 systemctl enable --now "$node"
+  is_confined m1 "$node" 400
+  sell m1 10.0.0.1:8080
+  back_up m1
   finish archive outage
+}
+
+step_conversion() {
+  begin
+  certify m1 n1
+  cluster_settings 1 >>m1/root/etc/seatkeeper/n1.yaml
+  follow m1 install 'serve --check'
+  on m1 systemctl restart "$node"
+  for n in 2 3; do
+    install_archive "m$n"
+    certify "m$n" "n$n"
+    cluster_settings "$n" | configure "m$n" "n$n"
+    follow "m$n" cluster 'admin join' "s/\bn2\b/n$n/g"
+  done
+  await 60 says 'main, .*people: sells on when one voter is lost' members
+  finish conversion outage
 }
