@@ -41,7 +41,7 @@ public record GatewayConfig(
   /** The default response timeout; longer than the timeout of the data node's log. */
   public static final long DEFAULT_TIMEOUT_MILLIS = 20_000;
 
-  /** Heap per watcher, with a margin: docs/operators/performance.md. */
+  /** Heap per watcher, with a margin over what {@code bench watchers} measures. */
   private static final long WATCHER_BYTES = 16 * 1024;
 
   public static final int MAX_WATCHERS = 1_000_000;

@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
           + " range. It is marked as unreliable if a turn differs from the median by more than"
           + " half.",
       "Requires Linux, two cores, PostgreSQL, Redis and HAProxy (Debian: apt install postgresql"
-          + " redis-server haproxy) and an otherwise idle machine. Takes about 45 minutes."
+          + " redis-server haproxy) and an otherwise idle machine. Takes about an hour."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
