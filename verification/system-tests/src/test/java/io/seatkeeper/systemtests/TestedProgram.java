@@ -60,7 +60,7 @@ final class TestedProgram {
   }
 
   /** The script {@code seatkeeper} leaves a cache for each JDK beside the jar. */
-  private static Optional<String> cacheOption() {
+  static Optional<String> cacheOption() {
     long packagedMillis = CLASSES.resolveSibling("packaged").toFile().lastModified();
     try (Stream<Path> files = Files.list(CLASSES.resolveSibling(""))) {
       return files

@@ -34,8 +34,9 @@ public interface ClusterProcessFactory {
     if (nodes <= cores) {
       return PROCESSES;
     }
+    // Without -Xms, the old generation can start too small for the class cache's objects.
     String options =
-        "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1 -Xmn256m"
+        "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1 -Xmn256m -Xms384m"
             + " -Djdk.virtualThreadScheduler.parallelism="
             + cores
             + ("Linux".equals(System.getProperty("os.name"))
