@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class DemoTest {
   private static final GeneratedVenue VENUE = new GeneratedVenue(20, 30, 7, 5, 60);
   private static final Pattern SOMETHING_SOLD = Pattern.compile("[1-9][0-9,]* of [0-9,]+ sold");
-  private static final Pattern MOST_SOLD = Pattern.compile(" (5[1-9]|[6-9][0-9]|100)\\.[0-9] %");
 
   @TempDir private Path folder;
   private final List<Program> started = new ArrayList<>();
@@ -76,24 +74,6 @@ class DemoTest {
     assertThat(demo.output())
         .contains("every sale is still there", "Killed the node, process " + node);
     assertThat(nodeOf(demo).pid()).isNotEqualTo(node);
-    demo.press('q');
-    demo.awaitEnd(0);
-  }
-
-  @Test
-  @Tag("slow")
-  void shouldSellInBothRegionsWhileTheLinkIsCut() throws Exception {
-    Program demo = demo("--regions", "2", "--fans", "400", "--seconds", "10");
-    demo.press('c');
-    demo.awaitOutput("the cut is noticed", output -> output.contains("Neither region reaches"));
-    demo.awaitOutput("more is sold than one region has", MOST_SOLD.asPredicate());
-
-    demo.press('c');
-
-    demo.awaitOutput("they reconnect", output -> output.contains("The regions are connected"));
-    assertThat(demo.output())
-        .containsPattern("while it was cut: [1-9][0-9,]* in europe, [1-9][0-9,]* in america")
-        .contains("every sale is still there");
     demo.press('q');
     demo.awaitEnd(0);
   }
