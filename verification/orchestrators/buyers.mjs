@@ -17,11 +17,12 @@ const shop = new ShopClient(secret, process.argv[3]);
 const ledger = new Ledger();
 let seatsPerSecond = USUAL_SEATS_PER_SECOND;
 let nextSeat = 0;
-let openSeats = 0;
+/** @type {Set<number>} */
+const openSeats = new Set();
 
 /** @param {number} seat */
 async function compete(seat) {
-  openSeats++;
+  openSeats.add(seat);
   const label = `S-${Math.floor(seat / SEATS_PER_ROW) + 1}-${(seat % SEATS_PER_ROW) + 1}`;
   const buy = async (/** @type {string} */ buyer) => {
     const began = Date.now();
@@ -32,14 +33,14 @@ async function compete(seat) {
   if (!won.includes(true)) {
     ledger.fault(`${label} was refused to both buyers`);
   }
-  openSeats--;
+  openSeats.delete(seat);
 }
 
 /** Arrivals do not wait for responses, so a slow request does not hide that others are served. */
 async function sell() {
   for (let due = Date.now(); nextSeat < ROWS * SEATS_PER_ROW; due = Math.max(due, Date.now() - 100) + 1000 / seatsPerSecond) {
     await sleep(Math.max(0, due - Date.now()));
-    if (openSeats < MAX_OPEN_SEATS) {
+    if (openSeats.size < MAX_OPEN_SEATS) {
       void compete(nextSeat++);
     }
   }
@@ -61,16 +62,26 @@ async function readMap() {
 async function resumed() {
   await sleep(2000);
   const since = Date.now();
-  while (ledger.lastBookingAt < since) {
-    if (Date.now() > since + 60_000) {
-      throw new Error('nothing has been booked for a minute');
+  await until(() => ledger.lastBookingAt >= since, 'nothing has been booked');
+}
+
+/**
+ * @param {() => boolean} condition
+ * @param {string} failure
+ */
+async function until(condition, failure) {
+  for (const deadline = Date.now() + 60_000; !condition(); await sleep(100)) {
+    if (Date.now() > deadline) {
+      throw new Error(`${failure} for a minute`);
     }
-    await sleep(100);
   }
 }
 
 async function finish() {
   await resumed();
+  // A buyer who is still backing off would count as the next scenario's slowest.
+  const waiting = [...openSeats];
+  await until(() => !waiting.some((seat) => openSeats.has(seat)), 'a buyer has had no response');
   const figures = ledger.figures();
   const acknowledged = ledger.acknowledged();
   // A follower may serve the map.
