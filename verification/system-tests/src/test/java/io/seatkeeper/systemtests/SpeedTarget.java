@@ -2,7 +2,7 @@ package io.seatkeeper.systemtests;
 
 /**
  * A benchmark's target, which depends on the machine's speed. A miss is printed; it fails the test
- * with {@code -Dseatkeeper.speed-targets=true}, for a machine like that in the manual.
+ * with {@code -Dseatkeeper.speed-targets=true} (docs/internals/contributing.md).
  */
 final class SpeedTarget {
   private static final boolean ENFORCED = Boolean.getBoolean("seatkeeper.speed-targets");
