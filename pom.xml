@@ -116,9 +116,8 @@
     <webjars.trusted-types.version>2.0.7</webjars.trusted-types.version>
     <webjars.uplot.version>1.6.30</webjars.uplot.version>
 
-    <!-- The options every Seatkeeper JVM needs: native access for Netty, Unsafe for Ratis' Netty, its exported package for Agrona.
-         A JVM with the serial collector exits if the class cache's objects (7 MB) do not fit in its initial old generation. -->
-    <seatkeeper.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED -XX:+UseCompactObjectHeaders -XX:MinHeapSize=32m</seatkeeper.jvm.options>
+    <!-- The options every Seatkeeper JVM needs: native access for Netty, Unsafe for Ratis' Netty, its exported package for Agrona. -->
+    <seatkeeper.jvm.options>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow --add-exports=java.base/jdk.internal.misc=ALL-UNNAMED -XX:+UseCompactObjectHeaders</seatkeeper.jvm.options>
 
     <!-- What tests run on, in modules whose tests wait more than they reckon: the second compiler would cost more than it saves.
          The serial collector, with the small room for code that one compiler gets, stopped all tests for up to 1.7 s at a time.

@@ -227,7 +227,7 @@
             <data>
               <type>directory</type>
               <src>${project.build.directory}/seatkeeper-${project.version}/seatkeeper-${project.version}</src>
-              <includes>seatkeeper-server.jar,jvm.options,lib/**</includes>
+              <includes>seatkeeper-server.jar,jvm.options,jvm.defaults,lib/**</includes>
               <mapper>
                 <type>perm</type>
                 <prefix>/usr/share/seatkeeper</prefix>

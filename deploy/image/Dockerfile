@@ -28,5 +28,5 @@ STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=30s --timeout=10s --start-period=10m --retries=3 \
   CMD ["seatkeeper", "health", "--config", "/etc/seatkeeper/seatkeeper.yaml"]
 
-ENTRYPOINT ["java", "@/opt/seatkeeper/jvm.options", "-XX:AOTCache=/opt/seatkeeper/seatkeeper.aot", "-jar", "/opt/seatkeeper/seatkeeper-server.jar"]
+ENTRYPOINT ["java", "@/opt/seatkeeper/jvm.options", "-XX:Flags=/opt/seatkeeper/jvm.defaults", "-XX:AOTCache=/opt/seatkeeper/seatkeeper.aot", "-jar", "/opt/seatkeeper/seatkeeper-server.jar"]
 CMD ["serve", "--config", "/etc/seatkeeper/seatkeeper.yaml"]

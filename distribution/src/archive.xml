@@ -17,6 +17,10 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>../server/target/jvm.defaults</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>../deploy/bin/seatkeeper</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.opentest4j.TestAbortedException;
 
 /** Starts from the class cache where the JVM, which sizes its heap by the machine, starts small. */
@@ -27,6 +29,7 @@ import org.opentest4j.TestAbortedException;
 class SmallMachineTest {
   private static final String SCRIPT = Repository.path("seatkeeper").toString();
   private static final Path JAR = Repository.path("server/target/seatkeeper-server.jar");
+  private static final String REQUIRE_CACHE = " -XX:AOTMode=on";
 
   @TempDir private Path folder;
 
@@ -41,23 +44,24 @@ class SmallMachineTest {
   @ParameterizedTest
   @CsvSource({"256m, serve", "1g, simulate", "1g, demo", "8g, demo", "8g, onsale"})
   void shouldStartFromTheScript(String memory, String command) throws Exception {
-    try (Program program = start(memory, SCRIPT, command, "--help")) {
-      program.awaitEnd(0);
+    String help = output(machine(memory) + REQUIRE_CACHE, SCRIPT, command, "--help");
 
-      assertThat(program.output()).contains("seatkeeper " + command).doesNotContain("[warning]");
-    }
+    assertThat(help).contains("seatkeeper " + command).doesNotContain("[warning]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"serve", "admin"})
+  void shouldStartFromAnInstallation(String command) throws Exception {
+    String help = output(machine("256m") + REQUIRE_CACHE, install(), command, "--help");
+
+    assertThat(help).contains("seatkeeper " + command);
   }
 
   @Test
-  void shouldStartWithThePackagedOptions() throws Exception {
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    String options = "@" + JAR.resolveSibling("jvm.options");
-    String cache = TestedProgram.cacheOption().orElseThrow();
-
-    try (Program program = start("256m", java, options, cache, "-jar", JAR.toString(), "--help")) {
-      program.awaitEnd(0);
-
-      assertThat(program.output()).contains("serve");
+  void shouldKeepTheOperatorsMinimumHeap() throws Exception {
+    for (String launcher : List.of(SCRIPT, install())) {
+      assertThat(output("-Xms512m -XX:+PrintFlagsFinal", launcher, "serve", "--help"))
+          .containsPattern(" MinHeapSize += " + 512 * 1024 * 1024);
     }
   }
 
@@ -68,16 +72,48 @@ class SmallMachineTest {
     String port = String.valueOf(FreePort.any());
 
     try (Program demo =
-        start("8g", SCRIPT, "demo", "--nodes", "3", "--port", port, "--chart", chart.toString())) {
+        start(
+            machine("8g"),
+            SCRIPT,
+            "demo",
+            "--nodes",
+            "3",
+            "--port",
+            port,
+            "--chart",
+            chart.toString())) {
       demo.awaitOutput("it runs", output -> output.contains("/e/demo"));
       demo.press('q');
       demo.awaitEnd(0);
     }
   }
 
-  /** With two cores, a JVM that has under 2 GB uses the serial collector. */
-  private Program start(String memory, String... command) throws IOException {
-    String machine = "JAVA_TOOL_OPTIONS=-XX:ActiveProcessorCount=2 -XX:MaxRAM=" + memory;
-    return Program.run(List.of("env", machine), folder, command);
+  /** Lays the build out as an archive does, and returns its launcher. */
+  private String install() throws IOException {
+    Path bin = Files.createDirectories(folder.resolve("home/bin"));
+    for (String name : List.of("seatkeeper-server.jar", "lib", "jvm.options", "jvm.defaults")) {
+      Files.createSymbolicLink(bin.resolveSibling(name), JAR.resolveSibling(name));
+    }
+    Path cache = Path.of(TestedProgram.cacheOption().orElseThrow().split("=", 2)[1]);
+    Files.createSymbolicLink(bin.resolveSibling("seatkeeper.aot"), cache);
+    Path launcher = Repository.path("deploy/bin/seatkeeper");
+    return Files.copy(launcher, bin.resolve("seatkeeper"), COPY_ATTRIBUTES).toString();
+  }
+
+  /** One core selects the serial collector, as a small container does; MaxRAM alone does not. */
+  private static String machine(String memory) {
+    return "-XX:ActiveProcessorCount=1 -XX:MaxRAM=" + memory;
+  }
+
+  private String output(String options, String... command) throws Exception {
+    try (Program program = start(options, command)) {
+      program.awaitEnd(0);
+      return program.output();
+    }
+  }
+
+  private Program start(String options, String... command) throws IOException {
+    String jdk = "JAVA_HOME=" + System.getProperty("java.home");
+    return Program.run(List.of("env", jdk, "JAVA_TOOL_OPTIONS=" + options), folder, command);
   }
 }
