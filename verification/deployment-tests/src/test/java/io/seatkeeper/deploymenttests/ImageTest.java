@@ -145,6 +145,22 @@ class ImageTest {
     assertThat(ran.output()).contains("seatkeeper admin shards");
   }
 
+  @Test
+  void shouldLeaveRoomForTheClassCacheInASmallContainer() throws Exception {
+    prepareRoot();
+    ImageFile image = ImageFile.read();
+    List<String> command = sandbox(image);
+    String small = "-XX:ActiveProcessorCount=1 -XX:MaxRAM=256m -XX:+PrintFlagsFinal";
+    command.addAll(List.of("--setenv", "JAVA_TOOL_OPTIONS", small));
+    command.addAll(image.list("ENTRYPOINT"));
+    command.add("--version");
+
+    Ran ran = Ran.of(folder, Map.of(), command);
+
+    assertThat(ran.exitCode()).as(ran.errors()).isZero();
+    assertThat(ran.output()).containsPattern(" InitialHeapSize += " + 32 * 1024 * 1024);
+  }
+
   /** The folders that the image and its volumes would be. */
   private void prepareRoot() throws IOException {
     Files.createDirectories(folder.resolve("etc"));

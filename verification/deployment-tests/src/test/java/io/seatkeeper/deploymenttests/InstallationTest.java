@@ -43,6 +43,9 @@ class InstallationTest {
       dpkg --install /tmp/seatkeeper.deb
       seatkeeper --version
       test -s /usr/share/seatkeeper/seatkeeper-*.aot
+      # A small machine starts from that cache too.
+      JAVA_TOOL_OPTIONS='-XX:ActiveProcessorCount=1 -XX:MaxRAM=256m -XX:AOTMode=on' \\
+        seatkeeper serve --help
       runuser -u seatkeeper -- seatkeeper demo --exit-when-sold-out --fans 300 \\
         --chart /usr/share/doc/seatkeeper/examples/theatre.json
       test -f /usr/lib/systemd/system/seatkeeper@.service
