@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -57,23 +56,25 @@ class SmallMachineTest {
     assertThat(help).contains("seatkeeper " + command);
   }
 
-  @Test
-  void shouldKeepTheOperatorsMinimumHeap() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"serve", "demo", "onsale", "simulate"})
+  void shouldKeepTheOperatorsMinimumHeap(String command) throws Exception {
     for (String launcher : List.of(SCRIPT, install())) {
-      assertThat(output("-Xms512m -XX:+PrintFlagsFinal", launcher, "serve", "--help"))
+      assertThat(output("-Xms512m -XX:+PrintFlagsFinal", launcher, command, "--help"))
           .containsPattern(" MinHeapSize += " + 512 * 1024 * 1024);
     }
   }
 
-  @Test
-  void shouldStartTheNodesOfADemo() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"", " -Xmx256m"})
+  void shouldStartTheNodesOfADemo(String heap) throws Exception {
     Path chart = folder.resolve("house.json");
     Files.write(chart, new GeneratedVenue(1, 20, 0, 0, 0).drawing());
     String port = String.valueOf(FreePort.any());
 
     try (Program demo =
         start(
-            machine("8g"),
+            machine("8g") + heap,
             SCRIPT,
             "demo",
             "--nodes",

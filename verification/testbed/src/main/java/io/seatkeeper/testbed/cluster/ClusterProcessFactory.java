@@ -35,8 +35,11 @@ public interface ClusterProcessFactory {
       return PROCESSES;
     }
     // Without -Xms, the old generation can start too small for the class cache's objects.
+    // The nodes inherit JAVA_TOOL_OPTIONS, and the user's heap sizes there come first.
+    boolean sized = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "").contains("-Xm");
     String options =
-        "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1 -Xmn256m -Xms384m"
+        "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1"
+            + (sized ? "" : " -Xmn256m -Xms384m")
             + " -Djdk.virtualThreadScheduler.parallelism="
             + cores
             + ("Linux".equals(System.getProperty("os.name"))
