@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.http.TestArchives;
@@ -56,7 +57,8 @@ class ArchivedEventTest {
 
   @BeforeEach
   void sell() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
+    // Links and their QR codes contain the port, so restarts must keep it.
+    server = TestServer.start(TestServer.adjustableConfig(directory).onPort(FreePort.any()));
     server.awaitPersonalData();
     shop = TestShop.open(server, "gala");
     picture = server.sendPicture("RIFF    WEBPVP8 poster".getBytes(UTF_8));
@@ -101,8 +103,7 @@ class ArchivedEventTest {
 
   private String answer(String path) {
     Response response = server.get(path);
-    String body = response.body().replace("localhost:" + server.port(), "");
-    return response.status() + " " + OF_THE_MOMENT.matcher(body).replaceAll("");
+    return response.status() + " " + OF_THE_MOMENT.matcher(response.body()).replaceAll("");
   }
 
   private void assertSame(String when, Map<String, String> before) {
