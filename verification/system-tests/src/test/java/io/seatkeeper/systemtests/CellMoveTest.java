@@ -75,7 +75,11 @@ class CellMoveTest {
   void shouldGiveTheSameAnswersAfterAMoveAndAReturn() {
     TestShop shop = open(eu, "same", "europe");
     succeeded(eu.put(shop.path("/checkout"), "{\"shortReceiptNumbers\":true}"));
-    succeeded(eu.put(shop.path("/show"), "{\"subtitle\":\"On tour\"}"));
+    // Without a date, a buyer's retention period restarts when the payment is noted.
+    succeeded(
+        eu.put(
+            shop.path("/show"),
+            "{\"subtitle\":\"On tour\",\"startsAt\":\"2099-03-05T19:30:00Z\"}"));
     succeeded(eu.put("/v1/seller", "{\"name\":\"First Ltd\"}"));
     Opened kept = buy(shop, "Stalls-A-1", "");
     Opened cancelled = shop.buy("Stalls-A-2");

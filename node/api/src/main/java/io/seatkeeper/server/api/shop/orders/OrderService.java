@@ -73,10 +73,7 @@ public final class OrderService {
       EventMetadata event, OrderView order, OrderKeys keys, OrderMapper mapper, long logMillis) {
     /** Includes orders with a due or completed refund, whose buyers still get emails. */
     public boolean isBought() {
-      return switch (order.state()) {
-        case CONFIRMED, CAPTURED, REFUND_DUE, REFUNDED -> true;
-        case OPEN, FAILED, EXPIRED, CANCELLED, VOIDED -> false;
-      };
+      return OrderService.isBought(order);
     }
 
     /** The keys of the events in which it has places, or had when it ended. */
@@ -326,6 +323,28 @@ public final class OrderService {
       }
       throw e;
     }
+  }
+
+  /**
+   * Whether this node's replica has the order as bought. It does not wait for replication, so a
+   * list can call it for each item.
+   */
+  public boolean isKnownAsBought(String workspace, String eventKey, String reference) {
+    try {
+      EventMetadata event = findEvent(WorkspaceScope.of(workspace), eventKey, reference);
+      OrderView order = lookUpInShard(event, reference).order;
+      return order != null && isBought(order);
+    } catch (ProblemException _) {
+      // The event is gone, or is moving.
+      return false;
+    }
+  }
+
+  private static boolean isBought(OrderView order) {
+    return switch (order.state()) {
+      case CONFIRMED, CAPTURED, REFUND_DUE, REFUNDED -> true;
+      case OPEN, FAILED, EXPIRED, CANCELLED, VOIDED -> false;
+    };
   }
 
   /** Finds an order with every change that was acknowledged before this call. */

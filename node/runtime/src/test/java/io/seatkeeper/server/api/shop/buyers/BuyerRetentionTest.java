@@ -31,6 +31,8 @@ class BuyerRetentionTest {
     buyer = shop.path("/orders/" + order.order() + "/buyer");
     put(buyer, "{\"name\":\"Ada\",\"mail\":\"\"}");
     succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    // This round marks the buyer as bought.
+    server.advance(ROUND);
     awaitKeptUntil("2099-04-04T19:30:00Z");
     // After these rounds the buyer no longer counts as newly stored.
     server.advance(ROUND);
@@ -49,6 +51,19 @@ class BuyerRetentionTest {
     put("/v1/people/rule", "{\"days\":5}");
 
     awaitKeptUntil("2099-03-10T19:30:00Z");
+  }
+
+  @Test
+  void shouldReportTheFullRetentionRightAfterThePayment() {
+    Opened order = shop.order("Stalls-B-1");
+    String path = storeBuyer(order);
+
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+
+    assertThat(succeeded(server.get(path)).json("keptUntil")).isEqualTo("2099-04-04T19:30:00Z");
+    assertThat(succeeded(server.post("/v1/people/search", "{\"text\":\"Grace\"}")).list("items"))
+        .extracting("keptUntil")
+        .containsExactly("2099-04-04T19:30:00Z");
   }
 
   @Test
