@@ -335,16 +335,15 @@ public final class BuyerEndpoints {
 
   private KeptBuyer toBuyerBody(String workspace, StoredBuyer kept, boolean shop) {
     Buyer buyer = kept.buyer();
-    // The record is marked as bought in the background, some time after the payment.
-    boolean bought =
-        buyer.bought() || orders.isKnownAsBought(workspace, buyer.event(), buyer.order());
+    LoadedOrder order =
+        buyer.bought() ? null : orders.findIfReadable(workspace, buyer.event(), buyer.order());
     return new KeptBuyer(
         buyer.event(),
         buyer.order(),
         buyer.name(),
         buyer.mail(),
         buyer.language(),
-        formatExpiry(bought ? kept.endsWallMillis() : retention.erasedByWallMillis(kept)),
+        formatExpiry(retention.erasedByWallMillis(kept, order)),
         shop ? buyer.mails() : null,
         buyer.checkout(),
         consents.givenAt(workspace, kept.group(), buyer.order()),

@@ -7,6 +7,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.ArchiveDamagedException;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -134,24 +135,37 @@ public final class BuyerRetentionTask {
         events.add(EventDetailsStore.KIND.stripPrefix(key.name()));
       }
     }
+    boolean complete = true;
     for (String event : events) {
-      Instant end = retention.retentionEnd(workspace, event);
-      if (end != null
-          && end.isAfter(time.instant())
-          && !personalData.fences().isFenced(EventDirectory.groupOf(event))) {
-        updateEventRetention(workspace, event, end.toEpochMilli());
+      try {
+        Instant end = retention.retentionEnd(workspace, event);
+        if (end != null
+            && end.isAfter(time.instant())
+            && !personalData.fences().isFenced(EventDirectory.groupOf(event))) {
+          updateEventRetention(workspace, event, end.toEpochMilli());
+        }
+      } catch (ArchiveDamagedException _) {
+        complete = false;
       }
     }
-    checkpoints.put(workspace, now);
+    if (complete) {
+      checkpoints.put(workspace, now);
+    }
   }
 
   /** The change for a buyer whose order has been paid or abandoned. */
   private Optional<PersonalDataChange> followOrder(String workspace, StoredBuyer kept) {
-    LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
+    LoadedOrder found;
+    try {
+      found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
+    } catch (ArchiveDamagedException _) {
+      // Retried in the next round, without holding up the buyers of other events.
+      return Optional.empty();
+    }
     if (found != null && found.isBought()) {
       return Optional.of(retainUntil(workspace, kept, retention.endWallMillis(found, true)));
     }
-    if (retention.erasedByWallMillis(kept) == kept.endsWallMillis()
+    if (retention.erasedByWallMillis(kept, found) == kept.endsWallMillis()
         || (found != null && found.order().state() == OrderState.OPEN)) {
       return Optional.empty();
     }

@@ -89,17 +89,24 @@ public final class BuyerRetentionPolicy {
    */
   public long endWallMillis(LoadedOrder order, boolean bought) {
     String workspace = order.event().workspace();
-    boolean full = bought || order.order().state() == OrderState.OPEN;
+    boolean full = bought || order.isBought() || order.order().state() == OrderState.OPEN;
     return order.eventKeys().stream()
         .mapToLong(event -> endWallMillis(workspace, event, full))
         .max()
         .orElseGet(() -> endWallMillis(workspace, order.event().key(), full));
   }
 
-  /** The time by which a buyer is erased, unless they pay before. */
-  public long erasedByWallMillis(StoredBuyer kept) {
-    return kept.buyer().bought()
-        ? kept.endsWallMillis()
+  /**
+   * The time by which a buyer is erased, unless they pay before.
+   *
+   * @param order shows a payment before the background task has marked the buyer as bought
+   */
+  public long erasedByWallMillis(StoredBuyer kept, @Nullable LoadedOrder order) {
+    if (kept.buyer().bought()) {
+      return kept.endsWallMillis();
+    }
+    return order != null && order.isBought()
+        ? endWallMillis(order, true)
         : Math.min(kept.endsWallMillis(), time.instant().plus(UNPAID).toEpochMilli());
   }
 

@@ -14,6 +14,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
@@ -73,7 +74,10 @@ public final class OrderService {
       EventMetadata event, OrderView order, OrderKeys keys, OrderMapper mapper, long logMillis) {
     /** Includes orders with a due or completed refund, whose buyers still get emails. */
     public boolean isBought() {
-      return OrderService.isBought(order);
+      return switch (order.state()) {
+        case CONFIRMED, CAPTURED, REFUND_DUE, REFUNDED -> true;
+        case OPEN, FAILED, EXPIRED, CANCELLED, VOIDED -> false;
+      };
     }
 
     /** The keys of the events in which it has places, or had when it ended. */
@@ -301,9 +305,13 @@ public final class OrderService {
     if (seen.order == null) {
       throw Problem.of(Rejection.ORDER_UNKNOWN, reference).toException();
     }
+    return toLoadedOrder(event, seen.order);
+  }
+
+  private LoadedOrder toLoadedOrder(EventMetadata event, OrderView order) {
     return new LoadedOrder(
         event,
-        seen.order,
+        order,
         keysOf(event),
         new OrderMapper(archive, event.shard()),
         event.shard().logMillis());
@@ -326,25 +334,17 @@ public final class OrderService {
   }
 
   /**
-   * Whether this node's replica has the order as bought. It does not wait for replication, so a
-   * list can call it for each item.
+   * Returns null unless this node can read the order now. For lists, which should neither wait for
+   * each missing order nor fail because one event is moving or damaged.
    */
-  public boolean isKnownAsBought(String workspace, String eventKey, String reference) {
+  public @Nullable LoadedOrder findIfReadable(String workspace, String eventKey, String reference) {
     try {
       EventMetadata event = findEvent(WorkspaceScope.of(workspace), eventKey, reference);
       OrderView order = lookUpInShard(event, reference).order;
-      return order != null && isBought(order);
-    } catch (ProblemException _) {
-      // The event is gone, or is moving.
-      return false;
+      return order == null ? null : toLoadedOrder(event, order);
+    } catch (ProblemException | ShardException _) {
+      return null;
     }
-  }
-
-  private static boolean isBought(OrderView order) {
-    return switch (order.state()) {
-      case CONFIRMED, CAPTURED, REFUND_DUE, REFUNDED -> true;
-      case OPEN, FAILED, EXPIRED, CANCELLED, VOIDED -> false;
-    };
   }
 
   /** Finds an order with every change that was acknowledged before this call. */

@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class ArchivedEventTest {
   private static final Duration PAST = Duration.ofDays(40);
+  private static final String ARCHIVES = "audit/archive";
 
   /** Streams, files that say when they were made, and the node's own state. */
   private static final Pattern VARYING =
@@ -205,11 +206,7 @@ class ArchivedEventTest {
   void shouldFailOnlyWhatNeedsADamagedArchive() throws IOException {
     String sold = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC).toString();
     server.advance(PAST);
-    server.close();
-    DurableFiles.deleteTree(server.readModel());
-    Path archives = directory.resolve("audit/archive");
-    Path aside = Files.move(archives, directory.resolve("audit/aside"));
-    restart();
+    Path aside = restartWithoutArchives();
     TestShop next = TestShop.open(server, "next");
     succeeded(next.pay(next.order("Stalls-A-1"), TestCard.SUCCEEDS));
     String today = LocalDate.ofInstant(server.time().instant(), ZoneOffset.UTC).toString();
@@ -223,9 +220,49 @@ class ArchivedEventTest {
     assertThat(server.get("/metrics").body())
         .containsPattern("seatkeeper_archives_damaged\\{shard=\"main\"} [1-9]");
 
-    Files.move(aside, archives);
+    Files.move(aside, directory.resolve(ARCHIVES));
     assertThat(server.get("/v1/orders").list("items")).hasSize(2);
     assertThat(succeeded(server.get(ofTheSale)).body()).contains("gala");
     assertThat(server.get("/v1/past-events").body()).contains("gala");
+  }
+
+  @Test
+  void shouldFindBuyersOfADamagedArchive() throws IOException {
+    damageArchiveWithUnpaidBuyer();
+
+    Response found = succeeded(server.post("/v1/people/search", "{\"text\":\"Ada\"}"));
+
+    assertThat(found.list("items")).hasSize(2);
+  }
+
+  @Test
+  void shouldUpdateTheRetentionOfOtherEventsThanADamagedOne() throws IOException {
+    damageArchiveWithUnpaidBuyer();
+    TestShop next = TestShop.open(server, "next");
+    String buyer = next.path("/orders/" + next.buy("Stalls-A-1").order() + "/buyer");
+    succeeded(server.put(buyer, "{\"name\":\"Grace\"}"));
+
+    succeeded(server.put(next.path("/show"), "{\"startsAt\":\"2099-03-05T19:30:00Z\"}"));
+    server.advance(Duration.ofSeconds(61));
+
+    assertThat(server.get(buyer).json("keptUntil")).isEqualTo("2099-04-04T19:30:00Z");
+  }
+
+  private void damageArchiveWithUnpaidBuyer() throws IOException {
+    Opened unpaid = shop.order("Stalls-B-1");
+    succeeded(server.put(shop.path("/orders/" + unpaid.order() + "/buyer"), "{\"name\":\"Ada\"}"));
+    succeeded(shop.step(unpaid, "cancellation", "{}"));
+    server.advance(Duration.ofHours(1));
+    TestArchives.all(server, "gala");
+    var _ = restartWithoutArchives();
+  }
+
+  /** Returns where the archives are now. */
+  private Path restartWithoutArchives() throws IOException {
+    server.close();
+    DurableFiles.deleteTree(server.readModel());
+    Path aside = Files.move(directory.resolve(ARCHIVES), directory.resolve("audit/aside"));
+    restart();
+    return aside;
   }
 }

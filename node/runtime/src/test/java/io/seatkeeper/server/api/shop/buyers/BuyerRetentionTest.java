@@ -67,6 +67,38 @@ class BuyerRetentionTest {
   }
 
   @Test
+  void shouldReportThePeriodThatAppliesAtThePayment() {
+    Opened order = shop.order("Stalls-B-1");
+    String path = storeBuyer(order);
+    put("/v1/people/rule", "{\"days\":5}");
+
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+
+    assertThat(succeeded(server.get(path)).json("keptUntil")).isEqualTo("2099-03-10T19:30:00Z");
+  }
+
+  @Test
+  void shouldStoreTheFullPeriodForAnExchangeRightAfterThePayment() {
+    TestShop later = TestShop.open(server, "gala.later");
+    put(later.path("/show"), "{\"startsAt\":\"2099-06-01T19:30:00Z\"}");
+    Opened order = shop.order("Stalls-B-1");
+    put(
+        shop.path("/orders/" + order.order() + "/buyer"),
+        "{\"name\":\"Grace\",\"mail\":\"grace@example.org\"}");
+    succeeded(shop.pay(order, TestCard.SUCCEEDS));
+    String exchange =
+        """
+        {"returned":[{"label":"Stalls-B-1"}],"taken":[{"label":"Stalls-B-1","event":"gala.later"}]}
+        """;
+
+    succeeded(shop.step(order, "corrections", exchange));
+
+    assertThat(server.post("/v1/people/copy", "{\"mail\":\"grace@example.org\"}").list("items"))
+        .extracting("keptUntil")
+        .containsExactly("2099-07-01T19:30:00Z");
+  }
+
+  @Test
   void shouldKeepABuyerWhenDaysPassRightAfterThePayment() {
     Opened order = shop.order("Stalls-B-1");
     String path = storeBuyer(order);
