@@ -203,6 +203,12 @@ final class BoxOfficeClerk implements AutoCloseable {
     }
   }
 
+  /** The sidebar becomes a drawer only in the frame after the resize. */
+  void resizeToPhone() {
+    page().setViewportSize(Look.PHONE.width(), Look.PHONE.height());
+    find("#open-drawer").waitFor();
+  }
+
   /** Holds what is shown to axe, and to being no wider than the screen; pictures it if wanted. */
   void checkLayout(String state) {
     assertThat(page().evaluate("() => document.documentElement.scrollWidth - innerWidth"))

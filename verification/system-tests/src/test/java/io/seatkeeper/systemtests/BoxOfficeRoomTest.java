@@ -71,7 +71,7 @@ class BoxOfficeRoomTest {
 
       clerk.find("#warm-up:has-text('Ready for the on-sale')").waitFor();
       clerk.checkLayout("office-warm-up-ready");
-      clerk.page().setViewportSize(Look.PHONE.width(), Look.PHONE.height());
+      clerk.resizeToPhone();
       clerk.checkLayout("office-warm-up-phone");
     }
   }

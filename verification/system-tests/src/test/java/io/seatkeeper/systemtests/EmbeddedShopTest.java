@@ -326,8 +326,7 @@ class EmbeddedShopTest {
       owner.find("#content").selectOption("run");
       owner.page().frameLocator("iframe:visible").locator(".dates").waitFor();
       owner.checkLayout("embed-office");
-      owner.page().setViewportSize(Look.PHONE.width(), Look.PHONE.height());
-      owner.find("#open-drawer").waitFor();
+      owner.resizeToPhone();
       owner.checkLayout("embed-office-phone");
 
       visit(owner.find("#snippet").inputValue(), "");
