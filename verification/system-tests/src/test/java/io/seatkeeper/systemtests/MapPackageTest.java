@@ -10,10 +10,8 @@ import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.RequiredProgram;
 import io.seatkeeper.testsupport.Started;
-import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
@@ -99,8 +97,8 @@ class MapPackageTest {
     open("react");
     visitor.click("#show");
     visitor.awaitGone("seatkeeper-map");
-    Until.holds(
-        "the worker ends", Duration.ofSeconds(20), () -> visitor.page().workers().isEmpty());
+    // Playwright updates its list of workers only during one of its own waits.
+    visitor.page().waitForCondition(() -> visitor.page().workers().isEmpty());
     server.post(show.path("/bookings"), "{'objects':['S-A-1']}");
     visitor.click("#show");
     await("map?.ready");
