@@ -170,7 +170,7 @@ final class ScarceSales {
               Fault.require(
                   "a ticket keeps the requested type if that pays for its seller",
                   coded
-                      || tickets.stream().filter(ticket -> ticket.type.equals(Ticket.ADULT)).count()
+                      || tickets.stream().filter(ticket -> fillsAdultRequest(run, ticket)).count()
                           >= items.stream()
                               .filter(item -> item.getString("ticketType").equals(Ticket.ADULT))
                               .mapToInt(item -> item.getInteger("quantity"))
@@ -179,6 +179,20 @@ final class ScarceSales {
               return Sales.opened(
                   run, shown, response.getString("holdToken", cart.token()), tickets);
             });
+  }
+
+  /** After a price cut, even a reduced ticket's seller may have paid more than an adult pays. */
+  private static boolean fillsAdultRequest(Run run, Ticket ticket) {
+    return ticket.type.equals(Ticket.ADULT)
+        || (hasSellersTypeAndPrice(run, ticket)
+            && ticket.amount() > Fixture.price(ticket.event(), Ticket.ADULT) + Ledger.TICKET_FEE);
+  }
+
+  private static boolean hasSellersTypeAndPrice(Run run, Ticket ticket) {
+    return run.ledger
+        .validTickets()
+        .anyMatch(
+            other -> other.offered && other.isLike(ticket) && other.amount() == ticket.amount());
   }
 
   private static List<JsonObject> items(Run run, Cart cart) {
@@ -219,13 +233,7 @@ final class ScarceSales {
         Fault.require(
             "a ticket costs its list price, or what its seller paid",
             ticket.amount() == (coded ? 0 : Fixture.price(event, ticket.type) + Ledger.TICKET_FEE)
-                || run.ledger
-                    .validTickets()
-                    .anyMatch(
-                        other ->
-                            other.offered
-                                && other.isLike(ticket)
-                                && other.amount() == ticket.amount()),
+                || hasSellersTypeAndPrice(run, ticket),
             line);
         tickets.add(ticket);
       }
