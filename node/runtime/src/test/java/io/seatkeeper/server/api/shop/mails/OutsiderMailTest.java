@@ -4,6 +4,7 @@ import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.http.FaultyMailProxy;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
@@ -38,9 +39,19 @@ class OutsiderMailTest {
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
     hindered = new FaultyMailProxy(smtp);
+    // One connection stands for many people, and a 429 must come from the email limit.
+    RateLimits usual = RateLimits.DEFAULT;
+    RateLimits byAddress =
+        new RateLimits(
+            usual.liveAddress(),
+            usual.testAddress(),
+            usual.publicKey(),
+            usual.admission(),
+            usual.proxies());
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)
+                .withLimits(byAddress)
                 .withWorkspace("main", Mode.LIVE)
                 .withMail(TestMailServer.settings(hindered.port(), "https://t.example")));
     server.awaitPersonalData();
