@@ -39,6 +39,13 @@ import org.junit.jupiter.api.Test;
 class OfflinePaymentWalkTest {
   private static final long SEED = TestSeed.orElse(1);
   private static final int WALKS = 2_000;
+  private static final Set<OrderState> ENDS =
+      Set.of(
+          OrderState.CAPTURED,
+          OrderState.VOIDED,
+          OrderState.CANCELLED,
+          OrderState.REFUND_DUE,
+          OrderState.REFUNDED);
   private static final long TIME_TO_PAY = 7 * 24 * 3_600_000L;
   private static final Card CARD = new Card("4242424242424242");
 
@@ -60,7 +67,8 @@ class OfflinePaymentWalkTest {
     Map<OrderState, Integer> ends = new EnumMap<>(OrderState.class);
     try (UnpaidOrderExpiry expiry = ender()) {
       expiry.start(new Scheduler(TimeSource.SYSTEM));
-      for (int walk = 1; walk <= WALKS; walk++) {
+      // Few walks end in a refund, so some seeds need more of them.
+      for (int walk = 1; walk <= (ends.keySet().containsAll(ENDS) ? WALKS : 10 * WALKS); walk++) {
         random = new SplittableRandom(SEED * 1_000_003 + walk);
         provider.begin(random.split());
         told.clear();
@@ -78,13 +86,7 @@ class OfflinePaymentWalkTest {
         ends.merge(house.order(order).state(), 1, Integer::sum);
       }
     }
-    assertThat(ends.keySet())
-        .contains(
-            OrderState.CAPTURED,
-            OrderState.VOIDED,
-            OrderState.CANCELLED,
-            OrderState.REFUND_DUE,
-            OrderState.REFUNDED);
+    assertThat(ends.keySet()).containsAll(ENDS);
   }
 
   private UnpaidOrderExpiry ender() {
