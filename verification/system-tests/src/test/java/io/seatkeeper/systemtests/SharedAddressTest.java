@@ -110,8 +110,9 @@ class SharedAddressTest {
     List<Crowd> cold = new ArrayList<>();
     for (int turn = 0; turn < WARM_UP_TURNS; turn++) {
       cold.add(besideScript(this::grab));
-      crowd(own);
       besideScript(this::grabAnew);
+      // That script can use up the address's tokens. They refill while other addresses buy.
+      crowd(own);
     }
     List<Crowd> apart = new ArrayList<>();
     List<Crowd> together = new ArrayList<>();
