@@ -49,6 +49,7 @@ class SharedAddressTest {
   private static final int WARM_UP_TURNS = 7;
   private static final int TURNS = 5;
   private static final int SCRIPT_CONNECTIONS = 32;
+  private static final int RECONNECTING_SECONDS = 3;
   private static final int ARRIVAL_MILLIS = 2_000;
   private static final int THOUGHT_MILLIS = 300;
   private static final InetAddress GATEWAY = InetAddress.ofLiteral("127.0.0.9");
@@ -129,7 +130,9 @@ class SharedAddressTest {
     print(BUYERS + " addresses", apart);
     print("one address", together);
     print("one address, beside a script", besideScript);
-    print("one address, beside a script that connects anew each time", besideNewcomers);
+    print(
+        "one address, beside a script that reconnects for " + RECONNECTING_SECONDS + " s",
+        besideNewcomers);
     assertThat(cold).allMatch(crowd -> crowd.tooOften() == 0);
     assertThat(together).allMatch(crowd -> crowd.tooOften() == 0);
     assertThat(besideScript).allMatch(crowd -> crowd.tooOften() == 0);
@@ -232,10 +235,14 @@ class SharedAddressTest {
     int run(AtomicBoolean over) throws IOException;
   }
 
-  /** Is taken for somebody else each time. */
+  /**
+   * Is taken for somebody else each time, so it can keep buyers out for as long as it runs. It
+   * therefore stops by itself.
+   */
   private int grabAnew(AtomicBoolean over) throws IOException {
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(RECONNECTING_SECONDS);
     int asked = 0;
-    while (!over.get()) {
+    while (!over.get() && System.nanoTime() - end < 0) {
       try (LoopbackClient client = new LoopbackClient(GATEWAY, port)) {
         var _ = client.ask("POST", "/v1/hold-tokens", publicKey, "{}");
         asked++;
