@@ -110,6 +110,12 @@ class FocusTest {
     assertThat(unseen(page, "Shift+Tab")).as("hidden on the way up").isEmpty();
   }
 
+  /** Waits for content, because a page shows its heading while it is still loading. */
+  private static void assertSeenAt(BoxOfficeClerk clerk, String place, String content) {
+    clerk.go(place).find(content).first().waitFor();
+    assertSeen(clerk.page());
+  }
+
   @ParameterizedTest
   @MethodSource("looks")
   void shouldShowWhatHasTheFocusInABasketOfManySeats(Look look) {
@@ -153,12 +159,10 @@ class FocusTest {
       server.createEvent(event + "-" + show, event, "One of many", "'purchaseLimit':10");
     }
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, look, server).logIn()) {
-      for (String place :
-          List.of("", "new", "event/" + event + "/prices", "event/" + event + "/sale")) {
-        clerk.go(place);
-        clerk.find("main h1, main h2").first().waitFor();
-        assertSeen(clerk.page());
-      }
+      assertSeenAt(clerk, "", "office-events .event a");
+      assertSeenAt(clerk, "new", "#draw");
+      assertSeenAt(clerk, "event/" + event + "/prices", "#free");
+      assertSeenAt(clerk, "event/" + event + "/sale", "#opens");
     }
   }
 }
