@@ -7,14 +7,18 @@ import io.seatkeeper.server.model.Ledger.Event;
 import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Required questions, the limit by address, retention and erasure, over all events of an order. */
 final class BuyerRules {
 
   /** Begins the variants of the one mailbox that many buyers of a run share. */
   private static final String REGULAR = "regular-";
+
+  private static final Duration UNPAID_RETENTION = Duration.ofDays(2);
 
   private BuyerRules() {}
 
@@ -166,6 +170,23 @@ final class BuyerRules {
   static void requireErased(Run run, Workspace workspace, String mail) {
     Fault.requireEqual(
         "nothing is stored about an erased address", stored(run, workspace, mail), List.of());
+  }
+
+  /** Does not wait for the background task that marks a buyer as bought. */
+  static void checkPaidRetention(Run run, Order order) {
+    if (!order.is(Stage.BOOKED) || order.mail.isEmpty()) {
+      return;
+    }
+    Stream<JsonObject> copies =
+        stored(run, order.event.workspace, order.mail).stream()
+            .filter(item -> item.getString("kind").equals("order"))
+            .filter(item -> item.encode().contains(order.reference));
+    for (JsonObject buyer : Stream.concat(Stream.of(run.read(order, "/buyer")), copies).toList()) {
+      Fault.require(
+          "a buyer who has paid is kept longer than one who has not",
+          Instant.parse(buyer.getString("keptUntil")).isAfter(run.now().plus(UNPAID_RETENTION)),
+          buyer);
+    }
   }
 
   static void checkRetention(Run run) {

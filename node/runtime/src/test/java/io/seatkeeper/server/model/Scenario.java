@@ -239,6 +239,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           OrderChecks.receipts(run, order);
         }
         Transfers.checkNumbers(run, order);
+        BuyerRules.checkPaidRetention(run, order);
       }
       ScarceSales.checkValidTickets(run);
       Fan.followAll(run);
