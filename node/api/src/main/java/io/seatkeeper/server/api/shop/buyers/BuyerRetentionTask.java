@@ -125,7 +125,7 @@ public final class BuyerRetentionTask {
     applyInBatches(
         personalData.index().unpaidBuyers(workspace).stream()
             .filter(kept -> !personalData.fences().isFenced(kept.group()))
-            .flatMap(kept -> followOrder(workspace, kept).stream())
+            .flatMap(kept -> followOrderIfReadable(workspace, kept).stream())
             .toList());
     Checkpoint before = checkpoints.get(workspace);
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
@@ -153,15 +153,18 @@ public final class BuyerRetentionTask {
     }
   }
 
-  /** The change for a buyer whose order has been paid or abandoned. */
-  private Optional<PersonalDataChange> followOrder(String workspace, StoredBuyer kept) {
-    LoadedOrder found;
+  private Optional<PersonalDataChange> followOrderIfReadable(String workspace, StoredBuyer kept) {
     try {
-      found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
+      return followOrder(workspace, kept);
     } catch (ArchiveDamagedException _) {
       // Retried in the next round, without holding up the buyers of other events.
       return Optional.empty();
     }
+  }
+
+  /** The change for a buyer whose order has been paid or abandoned. */
+  private Optional<PersonalDataChange> followOrder(String workspace, StoredBuyer kept) {
+    LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
     if (found != null && found.isBought()) {
       return Optional.of(retainUntil(workspace, kept, retention.endWallMillis(found, true)));
     }

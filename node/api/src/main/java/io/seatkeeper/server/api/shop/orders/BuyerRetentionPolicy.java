@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.replication.ArchiveDamagedException;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
@@ -105,9 +106,15 @@ public final class BuyerRetentionPolicy {
     if (kept.buyer().bought()) {
       return kept.endsWallMillis();
     }
-    return order != null && order.isBought()
-        ? endWallMillis(order, true)
-        : Math.min(kept.endsWallMillis(), time.instant().plus(UNPAID).toEpochMilli());
+    if (order == null || !order.isBought()) {
+      return Math.min(kept.endsWallMillis(), time.instant().plus(UNPAID).toEpochMilli());
+    }
+    try {
+      return endWallMillis(order, true);
+    } catch (ArchiveDamagedException _) {
+      // The stored end applies until the event's date can be read again.
+      return kept.endsWallMillis();
+    }
   }
 
   /** Returns the end of retention for a buyer who is stored now. */

@@ -34,6 +34,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** An archived event answers and changes as it did in memory. */
 @Tag("integration")
@@ -49,6 +51,11 @@ class ArchivedEventTest {
   private static final Pattern OF_THE_MOMENT =
       Pattern.compile(
           "\"(requestId|now|cursor|token)\":\"[^\"]*\"|\"ageMillis\":\\d+|\"series\":\\{[^}]*}");
+
+  private enum Damage {
+    ORDERS_AND_DOCUMENTS,
+    DOCUMENTS
+  }
 
   @TempDir private Path directory;
   @AutoClose private TestServer server;
@@ -226,18 +233,20 @@ class ArchivedEventTest {
     assertThat(server.get("/v1/past-events").body()).contains("gala");
   }
 
-  @Test
-  void shouldFindBuyersOfADamagedArchive() throws IOException {
-    damageArchiveWithUnpaidBuyer();
+  @ParameterizedTest
+  @EnumSource
+  void shouldFindBuyersOfADamagedArchive(Damage damage) throws IOException {
+    damageArchiveWithSecondBuyer(damage);
 
     Response found = succeeded(server.post("/v1/people/search", "{\"text\":\"Ada\"}"));
 
     assertThat(found.list("items")).hasSize(2);
   }
 
-  @Test
-  void shouldUpdateTheRetentionOfOtherEventsThanADamagedOne() throws IOException {
-    damageArchiveWithUnpaidBuyer();
+  @ParameterizedTest
+  @EnumSource
+  void shouldUpdateTheRetentionOfOtherEventsThanADamagedOne(Damage damage) throws IOException {
+    damageArchiveWithSecondBuyer(damage);
     TestShop next = TestShop.open(server, "next");
     String buyer = next.path("/orders/" + next.buy("Stalls-A-1").order() + "/buyer");
     succeeded(server.put(buyer, "{\"name\":\"Grace\"}"));
@@ -248,12 +257,21 @@ class ArchivedEventTest {
     assertThat(server.get(buyer).json("keptUntil")).isEqualTo("2099-04-04T19:30:00Z");
   }
 
-  private void damageArchiveWithUnpaidBuyer() throws IOException {
-    Opened unpaid = shop.order("Stalls-B-1");
-    succeeded(server.put(shop.path("/orders/" + unpaid.order() + "/buyer"), "{\"name\":\"Ada\"}"));
-    succeeded(shop.step(unpaid, "cancellation", "{}"));
-    server.advance(Duration.ofHours(1));
-    TestArchives.all(server, "gala");
+  /** The second buyer is not marked as bought, so their retention depends on the archive. */
+  private void damageArchiveWithSecondBuyer(Damage damage) throws IOException {
+    Opened second = shop.order("Stalls-B-1");
+    succeeded(server.put(shop.path("/orders/" + second.order() + "/buyer"), "{\"name\":\"Ada\"}"));
+    switch (damage) {
+      case ORDERS_AND_DOCUMENTS -> {
+        succeeded(shop.step(second, "cancellation", "{}"));
+        server.advance(Duration.ofHours(1));
+        TestArchives.all(server, "gala");
+      }
+      case DOCUMENTS -> {
+        succeeded(shop.pay(second, TestCard.SUCCEEDS));
+        TestArchives.documents(server, "gala");
+      }
+    }
     var _ = restartWithoutArchives();
   }
 
