@@ -66,7 +66,30 @@ class SmallMachineTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", " -Xmx256m"})
+  @CsvSource({
+    "-Xms2g, InitialHeapSize, 2048",
+    "-Xmx256m, MaxHeapSize, 256",
+    "-Xmx4g, MaxHeapSize, 4096",
+    "-XX:InitialHeapSize=2g, InitialHeapSize, 2048",
+    "-XX:MaxHeapSize=256m, MaxHeapSize, 256"
+  })
+  void shouldUseTheUsersHeapSize(String option, String flag, long mebibytes) throws Exception {
+    for (String command : List.of("demo", "simulate")) {
+      assertThat(output(option + " -XX:+PrintFlagsFinal", SCRIPT, command, "--help"))
+          .containsPattern(" " + flag + " += " + mebibytes * 1024 * 1024 + " ");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"demo", "simulate"})
+  void shouldStartWhenTheUserSizesOnlyTheYoungGeneration(String command) throws Exception {
+    String help = output(machine("8g") + " -Xmn512m" + REQUIRE_CACHE, SCRIPT, command, "--help");
+
+    assertThat(help).contains("seatkeeper " + command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " -Xmx256m", " -XX:MaxHeapSize=256m"})
   void shouldStartTheNodesOfADemo(String heap) throws Exception {
     Path chart = folder.resolve("house.json");
     Files.write(chart, new GeneratedVenue(1, 20, 0, 0, 0).drawing());

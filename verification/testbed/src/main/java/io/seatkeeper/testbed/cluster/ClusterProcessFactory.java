@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Provides the processes of a local cluster: further instances of this program, and HAProxy. */
 public interface ClusterProcessFactory {
@@ -35,8 +37,11 @@ public interface ClusterProcessFactory {
       return PROCESSES;
     }
     // Without -Xms, the old generation can start too small for the class cache's objects.
-    // The nodes inherit JAVA_TOOL_OPTIONS, and the user's heap sizes there come first.
-    boolean sized = System.getenv().getOrDefault("JAVA_TOOL_OPTIONS", "").contains("-Xm");
+    // The nodes inherit these variables, and the user's heap sizes there come first.
+    boolean sized =
+        Stream.of("JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS")
+            .map(name -> System.getenv().getOrDefault(name, ""))
+            .anyMatch(Pattern.compile("-Xm[sx]|HeapSize=").asPredicate());
     String options =
         "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1"
             + (sized ? "" : " -Xmn256m -Xms384m")
