@@ -52,7 +52,7 @@ class ArchivedEventTest {
       Pattern.compile(
           "\"(requestId|now|cursor|token)\":\"[^\"]*\"|\"ageMillis\":\\d+|\"series\":\\{[^}]*}");
 
-  private enum Damage {
+  enum Damage {
     ORDERS_AND_DOCUMENTS,
     DOCUMENTS
   }
