@@ -19,6 +19,7 @@ import io.seatkeeper.server.payment.PaymentProcessor;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,6 +46,7 @@ final class AutomaticRefunds {
 
   private final ShardRouter shards;
   private final PaymentProcessor payments;
+  private final PendingSaleFilter pendingSales;
   private final TimeSource time;
   private final Semaphore slots = new Semaphore(MAX_REFUNDS);
 
@@ -59,9 +61,14 @@ final class AutomaticRefunds {
    */
   private record Retry(long total, @Nullable Long atNanos) {}
 
-  AutomaticRefunds(ShardRouter shards, PaymentProcessor payments, TimeSource time) {
+  AutomaticRefunds(
+      ShardRouter shards,
+      PaymentProcessor payments,
+      PendingSaleFilter pendingSales,
+      TimeSource time) {
     this.shards = shards;
     this.payments = payments;
+    this.pendingSales = pendingSales;
     this.time = time;
   }
 
@@ -78,10 +85,11 @@ final class AutomaticRefunds {
         || (followed == null && !visit.matches(AutomaticRefunds::mayHaveSellers))) {
       return null;
     }
-    for (OrderView order : followed == null ? visit.allOrders() : visit.changedOrders()) {
-      if (OrderService.wasResoldLast(order)) {
-        issue(visit, order);
-      }
+    List<OrderView> sellers =
+        (followed == null ? visit.allOrders() : visit.changedOrders())
+            .stream().filter(OrderService::wasResoldLast).toList();
+    for (OrderView order : pendingSales.deferOrdersOnHold(visit, sellers)) {
+      issue(visit, order);
     }
     return true;
   }

@@ -32,13 +32,19 @@ public final class EventCancellationTask {
   private final TimeSource time;
   private final EventCancellationStore store;
   private final AutomaticRefunds refunds;
+  private final PendingSaleFilter pendingSales;
 
   EventCancellationTask(
-      ShardRouter shards, EventCancellationStore store, AutomaticRefunds refunds, TimeSource time) {
+      ShardRouter shards,
+      EventCancellationStore store,
+      AutomaticRefunds refunds,
+      PendingSaleFilter pendingSales,
+      TimeSource time) {
     this.time = time;
     this.shards = shards;
     this.store = store;
     this.refunds = refunds;
+    this.pendingSales = pendingSales;
   }
 
   public ScheduledTask start(Scheduler scheduler) {
@@ -64,7 +70,8 @@ public final class EventCancellationTask {
       visit.repeatAt(EventVisit.NEXT_ROUND);
     }
     List<OrderView> orders =
-        cancellation.equals(before) ? visit.changedOrders() : visit.allOrders();
+        pendingSales.deferOrdersOnHold(
+            visit, cancellation.equals(before) ? visit.changedOrders() : visit.allOrders());
     releasePlaces(visit, orders);
     for (OrderView order : orders) {
       if (cancellation.returnMoney()) {

@@ -117,10 +117,15 @@ public final class PaymentsFeature extends ApiFeature {
     onStart(unpaid::start);
     onClose(unpaid::close);
     schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);
-    AutomaticRefunds refunds = new AutomaticRefunds(context.shards(), payments, context.time());
+    PendingSaleFilter pendingSales =
+        new PendingSaleFilter(context.restores().laterSales(), context.time());
+    AutomaticRefunds refunds =
+        new AutomaticRefunds(context.shards(), payments, pendingSales, context.time());
     schedule(refunds::start);
     schedule(
-        new EventCancellationTask(context.shards(), cancellations, refunds, context.time())::start);
+        new EventCancellationTask(
+                context.shards(), cancellations, refunds, pendingSales, context.time())
+            ::start);
     PaymentMetrics.register(context.metrics(), payments, paymentReconciler);
     PaymentMetrics.register(context.metrics(), context.shards(), disputes);
   }

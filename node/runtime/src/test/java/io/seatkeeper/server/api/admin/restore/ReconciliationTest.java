@@ -210,6 +210,42 @@ class ReconciliationTest {
   }
 
   @Test
+  void shouldApplyALaterSaleOfACancelledEvent() throws Exception {
+    cancelEventWithPendingSale();
+
+    assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldCancelAnOrderWithItsEventOnceItsLaterSaleIsDiscarded() throws Exception {
+    Opened pending = cancelEventWithPendingSale();
+    assertThat(scene.gala.getAsShop(pending).json("state")).isEqualTo("captured");
+
+    scene.decide("discard");
+
+    awaitCancellation(pending);
+  }
+
+  /** Returns the order with the pending sale, after the event's other order has been cancelled. */
+  private Opened cancelEventWithPendingSale() throws Exception {
+    Opened pending = scene.buy("ada", A1);
+    Opened other = scene.buy("grace", A2);
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(pending, "cancellation", "{}"));
+    scene.restore(false);
+    scene.send("PUT", scene.gala.path("/calling-off"), "{}");
+    awaitCancellation(other);
+    return pending;
+  }
+
+  private void awaitCancellation(Opened order) {
+    scene.server.advanceUntil(
+        "the order is cancelled",
+        Duration.ofSeconds(5),
+        () -> scene.gala.getAsShop(order).number("refundDue") > 0);
+  }
+
+  @Test
   void shouldSendACancellationAlthoughTheAbandonedHistorySentOne() throws Exception {
     Opened order = scene.buy("ada", A1);
     scene.markRestorePoint();

@@ -76,6 +76,35 @@ class ResaleRestoreTest {
   }
 
   @Test
+  void shouldNotRefundASellerWhoseLaterSaleIsPending() throws Exception {
+    // Only a card payment is refunded automatically.
+    resale = TestResale.open(scene.server, "hall", 1);
+    seller = resale.shop().buy("A-1");
+    succeeded(
+        scene.server.put(
+            resale.shop().path("/orders/" + seller.order() + "/buyer"),
+            "{\"name\":\"Buyer\",\"mail\":\"ada@example.org\"}"));
+    Link fan = resale.join("fan@example.org", 1);
+    succeeded(resale.offerReturn(seller));
+    awaitOffer(fan);
+    resale.pay(resale.claim(fan), "fan@example.org");
+    scene.markRestorePoint();
+    scene.server.advanceUntil(
+        "the seller is refunded",
+        Duration.ofSeconds(1),
+        () -> resale.shop().getAsShop(seller).number("refundDue") == 0);
+    restore();
+
+    scene.send("POST", "/v1/restore/promotion", "{}");
+    for (int round = 0; round < 10; round++) {
+      scene.server.advance(Duration.ofSeconds(1));
+    }
+
+    assertThat(resale.shop().getAsShop(seller).number("refundDue")).isEqualTo(6750);
+    assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
   void shouldKeepAnOpenOfferForItsFan() throws Exception {
     Link fan = resale.join("fan@example.org", 1);
     resale.join("next@example.org", 1);
