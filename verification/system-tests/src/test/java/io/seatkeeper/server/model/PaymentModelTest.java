@@ -144,8 +144,9 @@ class PaymentModelTest {
     Fault.requireEqual(
         "a quarantined node does not call Stripe", cluster.stripe.calls().size(), calls);
     if (random.nextBoolean()) {
-      // Payments are processed while later sales are still pending.
+      // Payments and cancelled events are processed while later sales are still pending.
       cluster.promote();
+      forEach(PaymentScenario::repeatCancellation);
       for (int step = 0; step < 3; step++) {
         cluster.pass(Duration.ofSeconds(10));
       }

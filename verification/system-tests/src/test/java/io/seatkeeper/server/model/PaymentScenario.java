@@ -342,6 +342,10 @@ final class PaymentScenario {
         shopper.startAgain();
       }
     }
+    repeatCancellation();
+  }
+
+  void repeatCancellation() {
     if (calledOff) {
       callOff();
     }
