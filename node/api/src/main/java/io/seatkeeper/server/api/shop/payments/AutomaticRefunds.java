@@ -9,6 +9,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.quarantine.PendingSaleFilter;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.payments;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.quarantine.PendingSaleFilter;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;

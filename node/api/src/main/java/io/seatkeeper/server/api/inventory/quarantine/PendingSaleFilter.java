@@ -1,8 +1,7 @@
-package io.seatkeeper.server.api.shop.payments;
+package io.seatkeeper.server.api.inventory.quarantine;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,12 +11,12 @@ import java.util.List;
  * Keeps background tasks off the orders that a restore has put on hold. After a change, an order's
  * later sale could no longer be applied.
  */
-record PendingSaleFilter(LaterSales laterSales, TimeSource time) {
+public record PendingSaleFilter(LaterSales laterSales, TimeSource time) {
   /** Discarding a sale does not change its order, so nothing else would cause a visit. */
   private static final Duration RECHECK_DELAY = Duration.ofMinutes(1);
 
   /** Returns the orders that are not on hold, and has the others visited again. */
-  List<OrderView> deferOrdersOnHold(EventVisit visit, List<OrderView> orders) {
+  public List<OrderView> deferOrdersOnHold(EventVisit visit, List<OrderView> orders) {
     List<OrderView> ready = new ArrayList<>();
     for (OrderView order : orders) {
       if (laterSales.isOnHold(order)) {
