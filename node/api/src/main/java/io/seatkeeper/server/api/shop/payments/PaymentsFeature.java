@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.shop.payments;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.quarantine.PendingSaleFilter;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.watch.PendingSaleFilter;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;

@@ -1,8 +1,8 @@
-package io.seatkeeper.server.api.inventory.quarantine;
+package io.seatkeeper.server.api.inventory.watch;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
