@@ -150,6 +150,8 @@ public final class ClusterAdminClient {
    *     respond
    */
   public void transferLeadership(String shard, String node) {
+    // The leadership may have moved since the last poll.
+    peerMonitor.refresh();
     router.transferLeadership(reachableNodes(), shard, node);
   }
 

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -114,34 +115,45 @@ final class PeerMonitor implements AutoCloseable {
     return failures.getOrDefault(address, "The node at " + address + " has not responded yet");
   }
 
+  /** Polls the reachable peers now, and waits for each one's response or deadline. */
+  void refresh() {
+    List<CompletableFuture<Void>> polls = new ArrayList<>();
+    byAddress.forEach(
+        (address, neighbour) -> {
+          if (neighbour.isFresh()) {
+            polls.add(poll(address));
+          }
+        });
+    polls.forEach(CompletableFuture::join);
+  }
+
   private void pollAll() {
     for (String address : new ArrayList<>(addresses.get())) {
-      poll(address);
+      var _ = poll(address);
     }
   }
 
-  private void poll(String address) {
+  private CompletableFuture<Void> poll(String address) {
     PeerLivenessWindow sinceAsked = PeerLivenessWindow.startingNow(FRESH);
     long askedNanos = time.nanos();
     long askedMillis = time.millis();
-    var _ =
-        peers
-            .call(address, PeerMethod.HELLO, self.toBytes(), DEADLINE_MILLIS)
-            .thenAccept(
-                answer ->
-                    recordStatus(
-                        address, PeerStatus.decode(answer), askedNanos, askedMillis, sinceAsked))
-            .exceptionally(
-                failure -> {
-                  Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-                  if (cause instanceof PeerUnreachableException) {
-                    LOGGER.debug("{}", cause.getMessage());
-                    failures.put(address, String.valueOf(cause.getMessage()));
-                  } else {
-                    LOGGER.warn("Status exchange with {} failed: {}", address, cause.toString());
-                  }
-                  return null;
-                });
+    return peers
+        .call(address, PeerMethod.HELLO, self.toBytes(), DEADLINE_MILLIS)
+        .thenAccept(
+            answer ->
+                recordStatus(
+                    address, PeerStatus.decode(answer), askedNanos, askedMillis, sinceAsked))
+        .exceptionally(
+            failure -> {
+              Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+              if (cause instanceof PeerUnreachableException) {
+                LOGGER.debug("{}", cause.getMessage());
+                failures.put(address, String.valueOf(cause.getMessage()));
+              } else {
+                LOGGER.warn("Status exchange with {} failed: {}", address, cause.toString());
+              }
+              return null;
+            });
   }
 
   private void recordStatus(

@@ -118,15 +118,7 @@ final class PaymentCluster implements AutoCloseable {
     leader = 1 - leader;
     for (Shard shard : leader().router().shards()) {
       String path = "/v1/cluster/shards/" + shard.name() + "/transfer";
-      JsonObject to = JsonObject.of("to", "n" + (leader + 1));
-      // Right after a join, the first node may not find a leader on the second one yet.
-      Until.holds(
-          "the node finds the leader",
-          () -> {
-            Response response = send("POST", path, leader().secretKey(), to);
-            return !response.body().contains("There is no leader")
-                && succeeded(response).status() == 200;
-          });
+      succeeded(send("POST", path, leader().secretKey(), JsonObject.of("to", "n" + (leader + 1))));
       Until.holds("the other node leads", () -> shard.status().leader() && shard.status().ready());
     }
   }

@@ -79,9 +79,11 @@ class ClusterEndpointsTest {
   }
 
   private static Response transfer(String shard, String to) {
-    return first
-        .server()
-        .post(CLUSTER + "/shards/" + shard + "/transfer", "{\"to\":\"" + to + "\"}");
+    return transfer(first.server(), shard, to);
+  }
+
+  private static Response transfer(TestServer asked, String shard, String to) {
+    return asked.post(CLUSTER + "/shards/" + shard + "/transfer", "{\"to\":\"" + to + "\"}");
   }
 
   private static Response drain(TestServer asked, String node, boolean draining) {
@@ -198,6 +200,17 @@ class ClusterEndpointsTest {
       assertThat(moved.json("leader")).isEqualTo(to);
       Until.holds(to + " leads for both", () -> leader(first.server(), "s2").equals(to));
       Until.holds(to + " leads for both", () -> leader(second, "s2").equals(to));
+    }
+  }
+
+  @Test
+  void shouldTransferALeadershipThatHasJustMoved() {
+    for (String to : List.of("n2", "n1", "n2", "n1", "n2", "n1")) {
+      // The new leader answers at once, before the other node has polled its status.
+      Response moved = transfer(to.equals("n1") ? first.server() : second, "s2", to);
+
+      assertThat(moved.status()).as(moved.body()).isEqualTo(200);
+      assertThat(moved.json("leader")).isEqualTo(to);
     }
   }
 
