@@ -81,6 +81,15 @@ class SmallMachineTest {
   }
 
   @ParameterizedTest
+  @ValueSource(strings = {"JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+  void shouldFindTheUsersHeapSizeInEachVariable(String variable) throws Exception {
+    String heap = variable + "=-Xms2g -XX:+PrintFlagsFinal";
+
+    assertThat(output("", "env", heap, SCRIPT, "simulate", "--help"))
+        .containsPattern(" InitialHeapSize += " + 2048L * 1024 * 1024 + " ");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"demo", "simulate"})
   void shouldStartWhenTheUserSizesOnlyTheYoungGeneration(String command) throws Exception {
     String help = output(machine("8g") + " -Xmn512m" + REQUIRE_CACHE, SCRIPT, command, "--help");

@@ -243,6 +243,17 @@ class ArchivedEventTest {
     assertThat(found.list("items")).hasSize(2);
   }
 
+  @Test
+  void shouldKeepPaidBuyersForTheFullPeriodWhileTheirEventsDateIsUnreadable() throws IOException {
+    Object keptUntil = server.get(orderPath("/buyer")).json("keptUntil");
+    damageArchiveWithSecondBuyer(Damage.DOCUMENTS);
+    server.advance(Duration.ofDays(3));
+
+    Response found = succeeded(server.post("/v1/people/search", "{\"text\":\"Ada\"}"));
+
+    assertThat(found.list("items")).extracting("keptUntil").containsExactly(keptUntil, keptUntil);
+  }
+
   @ParameterizedTest
   @EnumSource
   void shouldUpdateTheRetentionOfOtherEventsThanADamagedOne(Damage damage) throws IOException {
