@@ -40,11 +40,17 @@ public final class LostDisputes {
         .sum();
   }
 
-  /** Applies only the missing steps, because the dispute may have been reported before. */
+  /**
+   * Applies only the missing steps, because the dispute may have been reported before. Skips an
+   * order with a pending later sale; the dispute is reported again after the decision.
+   */
   void recordLoss(OrderName name, Dispute dispute) throws InterruptedException {
     for (int steps = 0; steps < MAX_STEPS; steps++) {
       OrderContext ordered = orders.findLatest(name);
-      Step step = ordered == null ? null : nextStep(ordered.order(), dispute);
+      if (ordered == null || orders.hasPendingSale(ordered.order())) {
+        return;
+      }
+      Step step = nextStep(ordered.order(), dispute);
       if (step == null) {
         return;
       }

@@ -61,6 +61,11 @@ public interface PaymentOrderAccess {
     return false;
   }
 
+  /** Whether a change would keep the order's later state from being applied after a restore. */
+  default boolean hasPendingSale(OrderView order) {
+    return false;
+  }
+
   /**
    * Submits a step; a rejection is returned, not thrown. Once this returns, reads of the order
    * reflect the step.

@@ -7,8 +7,10 @@ import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -40,6 +42,7 @@ final class Reconciliation {
   private final CommandDispatcher dispatcher;
   private final boolean apply;
   private final Shard shard;
+  private final List<LaterSale> pending;
 
   /** The group's pending sales that need standing places which another sale has. */
   private final Map<PlaceKey, List<LaterSale>> waiting = new HashMap<>();
@@ -64,6 +67,7 @@ final class Reconciliation {
       List<LaterSale> pending) {
     this.dispatcher = dispatcher;
     this.apply = apply;
+    this.pending = pending;
     this.shard = findShard(shardRouter, pending);
     for (LaterSale sale : pending) {
       for (LaterPlace place : sale.places()) {
@@ -86,9 +90,12 @@ final class Reconciliation {
 
   /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */
   Map<String, String> applyOrDiscard(List<LaterSale> chosen) throws InterruptedException {
+    Set<String> others =
+        pending.stream().map(LaterSale::reference).collect(Collectors.toCollection(HashSet::new));
+    chosen.forEach(sale -> others.remove(sale.reference()));
     List<LaterSale> left = new ArrayList<>();
     for (LaterSale sale : chosen) {
-      String conflict = apply ? shard.read(view -> findConflict(view, sale)) : "";
+      String conflict = apply ? shard.read(view -> findConflict(view, sale, others)) : "";
       if (!conflict.isEmpty()) {
         conflicts.put(sale.key(), conflict);
       } else if (shard.read(view -> view.event(sale.event()) != null)) {
@@ -116,12 +123,21 @@ final class Reconciliation {
     return conflicts;
   }
 
-  private static String findConflict(ShardView view, LaterSale sale) {
+  /**
+   * @param others the references of the sales that stay pending
+   */
+  private static String findConflict(ShardView view, LaterSale sale, Set<String> others) {
     if (!sale.conflict().isEmpty()) {
       return sale.conflict();
     }
     if (view.event(sale.event()) == null) {
       return "Its event no longer exists.";
+    }
+    for (LaterPlace place : sale.places()) {
+      String seller = findSeller(view, place);
+      if (others.contains(seller) && place.after() > 0) {
+        return "Order " + seller + " returned " + place.label() + ". Apply or discard it first.";
+      }
     }
     return sale.places().stream()
         .filter(
@@ -129,6 +145,18 @@ final class Reconciliation {
         .map(place -> "The event's seating chart no longer has " + place.label() + ".")
         .findFirst()
         .orElse("");
+  }
+
+  /** The order that offers a seat for return, and that booking it would change; empty for none. */
+  private static String findSeller(ShardView view, LaterPlace place) {
+    EventView event = WithheldSeats.eventOf(view, place);
+    return event == null || WithheldSeats.isArea(view, place)
+        ? ""
+        : Stream.of(false, true)
+            .flatMap(claimed -> event.returnOffers(place.object(), claimed).stream())
+            .map(ReturnIndex.Offer::order)
+            .findFirst()
+            .orElse("");
   }
 
   private List<LaterPlace> unavailablePlaces(LaterSale sale) {

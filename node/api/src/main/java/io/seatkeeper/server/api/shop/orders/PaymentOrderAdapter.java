@@ -41,8 +41,12 @@ record PaymentOrderAdapter(
       return true;
     }
     OrderContext ordered = restores.latest() == null ? null : find(name);
-    return ordered != null
-        && (restores.isQuarantined() || restores.laterSales().isOnHold(ordered.order()));
+    return ordered != null && (restores.isQuarantined() || hasPendingSale(ordered.order()));
+  }
+
+  @Override
+  public boolean hasPendingSale(OrderView order) {
+    return restores.laterSales().isOnHold(order);
   }
 
   @Override

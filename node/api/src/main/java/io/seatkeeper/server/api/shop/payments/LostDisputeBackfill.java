@@ -1,15 +1,18 @@
 package io.seatkeeper.server.api.shop.payments;
 
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.shop.payments.DisputeStore.LostDispute;
 import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 
 /**
  * Reapplies lost disputes to their orders, because an earlier release stored the disputes but left
- * the refunds due. Runs when a node becomes the catalogue's leader.
+ * the refunds due. Runs when a node becomes the catalogue's leader, and until a restore's later
+ * sales are decided, because their orders are skipped meanwhile.
  */
 public final class LostDisputeBackfill {
   private static final long INTERVAL_MILLIS = 5000;
@@ -17,12 +20,15 @@ public final class LostDisputeBackfill {
   private final Shard catalogue;
   private final DisputeStore store;
   private final PaymentNews news;
+  private final LaterSales laterSales;
   private boolean done;
 
-  public LostDisputeBackfill(Shard catalogue, DisputeStore store, PaymentNews news) {
+  public LostDisputeBackfill(
+      Shard catalogue, DisputeStore store, PaymentNews news, LaterSales laterSales) {
     this.catalogue = catalogue;
     this.store = store;
     this.news = news;
+    this.laterSales = laterSales;
   }
 
   public ScheduledTask start(Scheduler scheduler) {
@@ -33,10 +39,13 @@ public final class LostDisputeBackfill {
     if (!catalogue.status().leader()) {
       done = false;
     } else if (!done) {
+      boolean decided =
+          catalogue.read(ShardView::workspaces).stream()
+              .allMatch(each -> laterSales.listPending(each.workspace()).findAny().isEmpty());
       for (LostDispute lost : store.listLost()) {
         news.dispute(lost.order(), lost.dispute());
       }
-      done = true;
+      done = decided;
     }
   }
 }

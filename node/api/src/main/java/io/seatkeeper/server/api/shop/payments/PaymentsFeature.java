@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.payments;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
@@ -117,9 +118,9 @@ public final class PaymentsFeature extends ApiFeature {
             context.shards(), paymentOrders, Duration.ofSeconds(1), context.time());
     onStart(unpaid::start);
     onClose(unpaid::close);
-    schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler)::start);
-    PendingSaleFilter pendingSales =
-        new PendingSaleFilter(context.restores().laterSales(), context.time());
+    LaterSales laterSales = context.restores().laterSales();
+    schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler, laterSales)::start);
+    PendingSaleFilter pendingSales = new PendingSaleFilter(laterSales, context.time());
     AutomaticRefunds refunds =
         new AutomaticRefunds(context.shards(), payments, pendingSales, context.time());
     schedule(refunds::start);

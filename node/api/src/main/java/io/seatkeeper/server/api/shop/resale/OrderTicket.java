@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.resale;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.tickets.HeldTicket;
@@ -49,6 +50,17 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
         .withPredecessors(place())
         .anyMatch(
             each -> scanned.contains(new PhoneScans.Ticket(each.object(), each.ordinal(), number)));
+  }
+
+  /** Applying the order's pending later sale would undo a change of the ticket. */
+  void requireNotOnHold(LaterSales laterSales) {
+    if (laterSales.isOnHold(order.order())) {
+      throw Problem.of(
+              ProblemCode.RESALE_NOT_OFFERED,
+              "This order is being reconciled after a restore. Try again later, or ask the"
+                  + " organiser.")
+          .toException();
+    }
   }
 
   /** Rejects a ticket that was scanned, or whose payment is disputed. */

@@ -79,7 +79,8 @@ public final class ResaleFeature extends ApiFeature {
             scans,
             resalePolicy,
             holders,
-            disputes);
+            disputes,
+            context.restores().laterSales());
     orders.hooks().onPayment(returns::checkBeforePayment);
     TransferService transfers =
         new TransferService(
@@ -95,6 +96,7 @@ public final class ResaleFeature extends ApiFeature {
             ticketAccess,
             holders,
             disputes,
+            context.restores().laterSales(),
             notifications,
             details);
     RecipientNotifications recipients =

@@ -14,6 +14,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -52,6 +53,7 @@ final class ReturnService {
   private final ResalePolicy resalePolicy;
   private final TicketHolders holders;
   private final DisputeStore disputes;
+  private final LaterSales laterSales;
 
   ReturnService(
       Shard catalogue,
@@ -61,7 +63,8 @@ final class ReturnService {
       ScanStore scans,
       ResalePolicy resalePolicy,
       TicketHolders holders,
-      DisputeStore disputes) {
+      DisputeStore disputes,
+      LaterSales laterSales) {
     this.catalogue = catalogue;
     this.orders = orders;
     this.operations = operations;
@@ -70,6 +73,7 @@ final class ReturnService {
     this.resalePolicy = resalePolicy;
     this.holders = holders;
     this.disputes = disputes;
+    this.laterSales = laterSales;
   }
 
   Reply offerForReturn(OrderTicket ticket) throws InterruptedException {
@@ -87,6 +91,7 @@ final class ReturnService {
           .toException();
     }
     ticket.requireUnusedAndUndisputed(scans, disputes);
+    ticket.requireNotOnHold(laterSales);
     if (!ticket.held().invitations().isEmpty()) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
@@ -140,6 +145,7 @@ final class ReturnService {
   }
 
   Reply withdraw(OrderTicket ticket) throws InterruptedException {
+    ticket.requireNotOnHold(laterSales);
     return operations.changeTicket(ticket.order(), TicketAction.WITHDRAW_RETURN, ticket.place(), 0);
   }
 

@@ -10,6 +10,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
@@ -79,6 +80,7 @@ final class TransferService {
   private final TicketAccess ticketAccess;
   private final TicketHolders holders;
   private final DisputeStore disputes;
+  private final LaterSales laterSales;
   private final NotificationService notifications;
   private final OrderEventDetails details;
   private final TicketRecipientStore recipients;
@@ -97,6 +99,7 @@ final class TransferService {
       TicketAccess ticketAccess,
       TicketHolders holders,
       DisputeStore disputes,
+      LaterSales laterSales,
       NotificationService notifications,
       OrderEventDetails details) {
     this.personalData = personalData;
@@ -111,6 +114,7 @@ final class TransferService {
     this.ticketAccess = ticketAccess;
     this.holders = holders;
     this.disputes = disputes;
+    this.laterSales = laterSales;
     this.notifications = notifications;
     this.details = details;
     this.recipients = new TicketRecipientStore(personalData);
@@ -220,6 +224,7 @@ final class TransferService {
       throw Problem.of(Rejection.RETURN_PENDING, ticket.order().order().reference()).toException();
     }
     ticket.requireUnusedAndUndisputed(scans, disputes);
+    ticket.requireNotOnHold(laterSales);
   }
 
   /** The changes that update a recipient and queue an email, which must be made together. */
