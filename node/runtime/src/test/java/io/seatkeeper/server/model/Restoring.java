@@ -57,10 +57,15 @@ final class Restoring {
     checkQuarantine(run);
     // A second restore may return to before the decision.
     mark(run, "reconcile");
+    boolean early = run.random.nextBoolean();
     for (TestServer cell : run.node.cells()) {
       run.node.enterAt(cell);
       // Replays go to the last cell, and these routes answer for one.
       run.history.removeIf(sent -> sent.route().contains("/v1/restore/"));
+      if (early) {
+        promote(run);
+        run.node.workspaces.forEach(workspace -> checkPendingTickets(run, workspace));
+      }
       for (Workspace workspace : run.node.workspaces) {
         JsonObject result =
             run.change(
@@ -72,8 +77,7 @@ final class Restoring {
             result.getLong("pending"),
             0L);
       }
-      run.change(
-          run.node.workspaces.getFirst().owner(), "POST /v1/restore/promotion", new JsonObject());
+      promote(run);
     }
     run.node.enterAt(null);
     run.node.attachCells();
@@ -84,6 +88,28 @@ final class Restoring {
     Disturbances.expire(run);
     run.node.advance(Duration.ofMinutes(5));
     OrderChecks.receipts(run);
+  }
+
+  private static void promote(Run run) {
+    run.change(
+        run.node.workspaces.getFirst().owner(), "POST /v1/restore/promotion", new JsonObject());
+  }
+
+  /** Applying a later sale would undo whatever happened to its order's tickets meanwhile. */
+  private static void checkPendingTickets(Run run, Workspace workspace) {
+    String owner = workspace.owner();
+    for (JsonObject sale : objects(run.read(owner, "/v1/restore/later-sales"), "items")) {
+      String order = sale.getString("order");
+      String tickets = "/v1/events/%s/orders/%s/tickets".formatted(sale.getString("event"), order);
+      Response restored = run.send("GET", tickets, owner, null, Map.of());
+      for (JsonObject ticket : objects(new JsonObject(restored.body()), "tickets")) {
+        String[] path = {ticket.getString("event"), order, ticket.getString("ticket")};
+        JsonObject friend = JsonObject.of("mail", "pending@example.org");
+        run.refused(owner, "PUT " + Run.TICKET + "/transfer", friend, path);
+        run.refused(owner, "PUT " + Run.TICKET + "/return", new JsonObject(), path);
+        run.refused(owner, "DELETE " + Run.TICKET + "/return", null, path);
+      }
+    }
   }
 
   /** Some way into a step, unless that changes what a restore takes back. */
