@@ -7,10 +7,8 @@ import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.order.ReturnIndex;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -42,10 +40,12 @@ final class Reconciliation {
   private final CommandDispatcher dispatcher;
   private final boolean apply;
   private final Shard shard;
-  private final List<LaterSale> pending;
 
   /** The group's pending sales that need standing places which another sale has. */
   private final Map<PlaceKey, List<LaterSale>> waiting = new HashMap<>();
+
+  /** The group's pending sales by their references. */
+  private final Map<String, LaterSale> pending = new HashMap<>();
 
   private final Set<String> decided = new HashSet<>();
   private final Map<String, String> conflicts = new HashMap<>();
@@ -67,9 +67,9 @@ final class Reconciliation {
       List<LaterSale> pending) {
     this.dispatcher = dispatcher;
     this.apply = apply;
-    this.pending = pending;
     this.shard = findShard(shardRouter, pending);
     for (LaterSale sale : pending) {
+      this.pending.put(sale.reference(), sale);
       for (LaterPlace place : sale.places()) {
         if (shard.read(
             view ->
@@ -90,20 +90,17 @@ final class Reconciliation {
 
   /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */
   Map<String, String> applyOrDiscard(List<LaterSale> chosen) throws InterruptedException {
-    Set<String> others =
-        pending.stream().map(LaterSale::reference).collect(Collectors.toCollection(HashSet::new));
-    chosen.forEach(sale -> others.remove(sale.reference()));
     List<LaterSale> left = new ArrayList<>();
     for (LaterSale sale : chosen) {
-      String conflict = apply ? shard.read(view -> findConflict(view, sale, others)) : "";
+      String conflict = apply ? shard.read(view -> findConflict(view, sale)) : "";
       if (!conflict.isEmpty()) {
         conflicts.put(sale.key(), conflict);
       } else if (shard.read(view -> view.event(sale.event()) != null)) {
         left.add(sale);
       }
     }
-    // Those that need nobody's seats go first. A seller precedes the buyer of a returned ticket,
-    // whose booking would otherwise make a refund due that has been made.
+    // Those that need nobody's seats go first, and a returned ticket's seller precedes its buyer.
+    left.sort(Comparator.comparing(sale -> !undecidedSellers(sale).isEmpty()));
     left.sort(
         Comparator.comparing(
             sale -> sale.places().stream().anyMatch(place -> place.after() > place.before())));
@@ -113,30 +110,38 @@ final class Reconciliation {
       for (List<LaterSale> batch : left.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
         submitOrSplit(batch);
       }
-      left.removeIf(sale -> decided.contains(sale.key()));
-    }
-    List<LaterSale> swaps = findSeatSwaps(left);
-    if (swaps.size() > 1) {
-      var _ = submitBatch(swaps);
+      if (!left.removeIf(this::isDecided)) {
+        List<LaterSale> swaps = findSeatSwaps(left);
+        if (swaps.size() > 1 && submitBatch(swaps) == null) {
+          left.removeIf(this::isDecided);
+        }
+      }
     }
     conflicts.keySet().removeAll(decided);
     return conflicts;
   }
 
-  /**
-   * @param others the references of the sales that stay pending
-   */
-  private static String findConflict(ShardView view, LaterSale sale, Set<String> others) {
+  private boolean isDecided(LaterSale sale) {
+    return decided.contains(sale.key());
+  }
+
+  private List<LaterSale> undecidedSellers(LaterSale sale) {
+    return shard.read(view -> PendingResales.sellersTo(view, sale)).stream()
+        .flatMap(seller -> Stream.ofNullable(pending.get(seller)))
+        .filter(seller -> !isDecided(seller))
+        .toList();
+  }
+
+  private String findConflict(ShardView view, LaterSale sale) {
     if (!sale.conflict().isEmpty()) {
       return sale.conflict();
     }
     if (view.event(sale.event()) == null) {
       return "Its event no longer exists.";
     }
-    for (LaterPlace place : sale.places()) {
-      String seller = findSeller(view, place);
-      if (others.contains(seller) && place.after() > 0) {
-        return "Order " + seller + " returned " + place.label() + ". Apply or discard it first.";
+    for (String buyer : PendingResales.unpaidBuyersFrom(view, sale)) {
+      if (!pending.containsKey(buyer)) {
+        return "Order " + buyer + " has booked a ticket that it returned, and has not paid yet.";
       }
     }
     return sale.places().stream()
@@ -145,18 +150,6 @@ final class Reconciliation {
         .map(place -> "The event's seating chart no longer has " + place.label() + ".")
         .findFirst()
         .orElse("");
-  }
-
-  /** The order that offers a seat for return, and that booking it would change; empty for none. */
-  private static String findSeller(ShardView view, LaterPlace place) {
-    EventView event = WithheldSeats.eventOf(view, place);
-    return event == null || WithheldSeats.isArea(view, place)
-        ? ""
-        : Stream.of(false, true)
-            .flatMap(claimed -> event.returnOffers(place.object(), claimed).stream())
-            .map(ReturnIndex.Offer::order)
-            .findFirst()
-            .orElse("");
   }
 
   private List<LaterPlace> unavailablePlaces(LaterSale sale) {
@@ -198,9 +191,14 @@ final class Reconciliation {
     } else if (refused != null) {
       conflicts.put(
           batch.getFirst().key(),
-          refused.rejection() == Rejection.ORDER_CORRECTED
-              ? "The order has been changed since the restore."
-              : Problem.of(refused).detail());
+          switch (refused.rejection()) {
+            case ORDER_CORRECTED -> "The order has been changed since the restore.";
+            case RETURN_PENDING ->
+                "It bought a ticket from order "
+                    + refused.subject()
+                    + ". Apply or discard that first.";
+            default -> Problem.of(refused).detail();
+          });
     }
   }
 
@@ -210,6 +208,13 @@ final class Reconciliation {
     if (batch.stream().anyMatch(sale -> sale.series() != series)) {
       // An audit record names the restore whose history belongs to it.
       return new Refused(Rejection.MALFORMED_COMMAND, "sales of different restores");
+    }
+    for (LaterSale sale : apply ? batch : List.<LaterSale>of()) {
+      for (LaterSale seller : undecidedSellers(sale)) {
+        if (!batch.contains(seller)) {
+          return new Refused(Rejection.RETURN_PENDING, seller.reference());
+        }
+      }
     }
     List<Command> commands = new ArrayList<>();
     commands.add(shard.read(view -> buildCommand(view, batch)));
@@ -262,7 +267,7 @@ final class Reconciliation {
             left > 0
                 && PlaceKey.of(place).equals(key)
                 && !batch.contains(sale.key())
-                && !decided.contains(sale.key());
+                && !isDecided(sale);
         int more = waits ? Math.min(left, WithheldSeats.missingQuantity(view, sale, place)) : 0;
         if (more > 0) {
           bookings.add(WithheldSeats.withhold(view, sale, place, more));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
-import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -103,62 +102,6 @@ class ResaleRestoreTest {
 
     assertThat(resale.shop().getAsShop(seller).number("refundDue")).isEqualTo(6750);
     assertThat(scene.decide("apply").number("pending")).isZero();
-  }
-
-  @Test
-  void shouldNotApplyAResaleBeforeItsSellersSale() throws Exception {
-    succeeded(resale.offerReturn(seller));
-    scene.markRestorePoint();
-    Opened buyer = resale.sell("buyer@example.org", "A-1");
-    restore();
-
-    Response alone = scene.decide("apply", buyer);
-
-    assertThat(alone.list("conflicts"))
-        .extracting("reason")
-        .containsExactly("Order " + seller.order() + " returned A-1. Apply or discard it first.");
-    assertThat(scene.decide("apply", seller).number("pending")).isEqualTo(1);
-    assertThat(scene.decide("apply", buyer).number("pending")).isZero();
-  }
-
-  /** Changes the seller's order after the restore point, and promotes before any decision. */
-  private void promoteWithSellerPending() throws Exception {
-    scene.markRestorePoint();
-    succeeded(resale.shop().step(seller, "corrections", "{\"corrections\":0,\"allowance\":100}"));
-    restore();
-    scene.send("POST", "/v1/restore/promotion", "{}");
-  }
-
-  @Test
-  void shouldRefuseAReturnUntilTheOrdersLaterSaleIsDecided() throws Exception {
-    promoteWithSellerPending();
-
-    assertThat(resale.offerReturn(seller).code()).isEqualTo("RESALE_NOT_OFFERED");
-    scene.decide("discard");
-    succeeded(resale.offerReturn(seller));
-  }
-
-  @Test
-  void shouldRefuseAWithdrawalUntilTheOrdersLaterSaleIsDecided() throws Exception {
-    succeeded(resale.offerReturn(seller));
-    promoteWithSellerPending();
-    String offer = resale.ticket(seller) + "/return?key=" + seller.key();
-
-    assertThat(resale.anonymous("DELETE", offer, null).code()).isEqualTo("RESALE_NOT_OFFERED");
-    scene.decide("apply");
-    succeeded(resale.anonymous("DELETE", offer, null));
-  }
-
-  @Test
-  void shouldRefuseATransferUntilTheOrdersLaterSaleIsDecided() throws Exception {
-    succeeded(resale.transfer(seller, "friend@example.org"));
-    Link invitation =
-        resale.transferIn(scene.awaitMails("friend", 1).getFirst().text("text/plain"));
-    promoteWithSellerPending();
-
-    assertThat(resale.accept(invitation).code()).isEqualTo("RESALE_NOT_OFFERED");
-    scene.decide("apply");
-    succeeded(resale.accept(invitation));
   }
 
   @Test

@@ -1,0 +1,161 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestResale.Link;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop.Opened;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Returns and transfers of orders whose later sale is still pending. */
+@Tag("integration")
+class PendingResaleTest {
+  @TempDir private Path directory;
+  @AutoClose private RestoreFixture scene;
+  private TestResale resale;
+  private Opened seller;
+
+  @BeforeEach
+  void sellOut() throws IOException {
+    scene = new RestoreFixture(directory);
+    resale = TestResale.open(scene.server, "club", 1);
+    seller = resale.sell("seller@example.org", "A-1");
+  }
+
+  private void restore() throws Exception {
+    scene.restore(true);
+    resale = new TestResale(resale.shop().on(scene.server));
+  }
+
+  @Test
+  void shouldNotApplyAResaleBeforeItsSellersSale() throws Exception {
+    succeeded(resale.offerReturn(seller));
+    scene.markRestorePoint();
+    Opened buyer = resale.sell("buyer@example.org", "A-1");
+    restore();
+
+    Response alone = scene.decide("apply", buyer);
+
+    assertThat(alone.list("conflicts"))
+        .extracting("reason")
+        .containsExactly(
+            "It bought a ticket from order " + seller.order() + ". Apply or discard that first.");
+    assertThat(scene.decide("apply", seller).number("pending")).isEqualTo(1);
+    assertThat(scene.decide("apply", buyer).number("pending")).isZero();
+  }
+
+  @Test
+  void shouldNotApplyThePaymentForAClaimedStandingPlaceBeforeItsSellersSale() throws Exception {
+    resale = TestResale.openStanding(scene.server, "gig", 1);
+    seller = resale.sell("seller@example.org", "Floor");
+    succeeded(resale.offerReturn(seller));
+    Opened buyer = authorise("Floor");
+    scene.markRestorePoint();
+    capture(buyer);
+    restore();
+
+    assertThat(scene.decide("apply", buyer).number("decided")).isZero();
+    assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldApplySellersBeforeBuyersWhenAConflictSplitsTheirBatch() throws Exception {
+    resale = TestResale.open(scene.server, "hall", 9);
+    List<Opened> buyers = new ArrayList<>();
+    for (int seat = 1; seat <= 8; seat++) {
+      succeeded(resale.offerReturn(resale.sell("seller" + seat + "@example.org", "A-" + seat)));
+      buyers.add(authorise("A-" + seat));
+    }
+    seller = resale.sell("other@example.org", "A-9");
+    scene.markRestorePoint();
+    buyers.forEach(this::capture);
+    reducePrice();
+    restore();
+    scene.send("POST", "/v1/restore/promotion", "{}");
+    reducePrice();
+
+    Response result = scene.decide("apply");
+
+    assertThat(result.list("conflicts")).extracting("order").containsExactly(seller.order());
+  }
+
+  @Test
+  void shouldNotApplyASaleWhileAnUnpaidOrderHasItsReturnedSeat() throws Exception {
+    succeeded(resale.offerReturn(seller));
+    promoteWithSellerPending();
+    Opened buyer = authorise("A-1");
+
+    assertThat(scene.decide("apply").number("pending")).isEqualTo(1);
+    succeeded(resale.shop().step(buyer, "voiding", "{}"));
+    assertThat(scene.decide("apply").number("pending")).isZero();
+    assertThat(resale.tickets(seller)).hasSize(1);
+  }
+
+  @Test
+  void shouldRefuseAReturnUntilTheOrdersLaterSaleIsDecided() throws Exception {
+    promoteWithSellerPending();
+
+    assertThat(resale.offerReturn(seller).code()).isEqualTo("RESALE_NOT_OFFERED");
+    scene.decide("discard");
+    succeeded(resale.offerReturn(seller));
+  }
+
+  @Test
+  void shouldRefuseAWithdrawalUntilTheOrdersLaterSaleIsDecided() throws Exception {
+    succeeded(resale.offerReturn(seller));
+    promoteWithSellerPending();
+    String offer = resale.ticket(seller) + "/return?key=" + seller.key();
+
+    assertThat(resale.anonymous("DELETE", offer, null).code()).isEqualTo("RESALE_NOT_OFFERED");
+    scene.decide("apply");
+    succeeded(resale.anonymous("DELETE", offer, null));
+  }
+
+  @Test
+  void shouldRefuseATransferUntilTheOrdersLaterSaleIsDecided() throws Exception {
+    succeeded(resale.transfer(seller, "friend@example.org"));
+    Link invitation =
+        resale.transferIn(scene.awaitMails("friend", 1).getFirst().text("text/plain"));
+    promoteWithSellerPending();
+
+    assertThat(resale.accept(invitation).code()).isEqualTo("RESALE_NOT_OFFERED");
+    scene.decide("apply");
+    succeeded(resale.accept(invitation));
+  }
+
+  private Opened authorise(String seat) {
+    Opened order = resale.shop().order(seat);
+    succeeded(resale.shop().step(order, "confirmation", paymentOf(order)));
+    return order;
+  }
+
+  private void capture(Opened order) {
+    succeeded(resale.shop().step(order, "payments", paymentOf(order)));
+  }
+
+  private static String paymentOf(Opened order) {
+    return "{\"payment\":\"auth-" + order.order() + "\"}";
+  }
+
+  private void reducePrice() {
+    succeeded(resale.shop().step(seller, "corrections", "{\"corrections\":0,\"allowance\":100}"));
+  }
+
+  /** Changes the seller's order after the restore point, and promotes before any decision. */
+  private void promoteWithSellerPending() throws Exception {
+    scene.markRestorePoint();
+    reducePrice();
+    restore();
+    scene.send("POST", "/v1/restore/promotion", "{}");
+  }
+}
