@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
  * back. The ledger's orders, which are what buyers, the bank and the shop have seen, do not.
  */
 final class Restoring {
+  private static final String RECONCILE = "POST /v1/restore/reconciliations";
+
   private Restoring() {}
 
   /** What a restore takes back. */
@@ -67,11 +69,9 @@ final class Restoring {
         run.node.workspaces.forEach(workspace -> checkPendingTickets(run, workspace));
       }
       for (Workspace workspace : run.node.workspaces) {
+        applySomeAlone(run, workspace);
         JsonObject result =
-            run.change(
-                workspace.owner(),
-                "POST /v1/restore/reconciliations",
-                JsonObject.of("decision", "apply"));
+            run.change(workspace.owner(), RECONCILE, JsonObject.of("decision", "apply"));
         Fault.requireEqual(
             "all later sales are applied: " + result.getValue("conflicts"),
             result.getLong("pending"),
@@ -95,10 +95,25 @@ final class Restoring {
         run.node.workspaces.getFirst().owner(), "POST /v1/restore/promotion", new JsonObject());
   }
 
+  private static List<JsonObject> pendingSales(Run run, Workspace workspace) {
+    return objects(run.read(workspace.owner(), "/v1/restore/later-sales"), "items");
+  }
+
+  /** No order of decisions may keep the remaining sales from being applied. */
+  private static void applySomeAlone(Run run, Workspace workspace) {
+    for (JsonObject sale : pendingSales(run, workspace)) {
+      if (run.random.nextInt(3) == 0) {
+        List<String> orders = List.of(sale.getString("order"));
+        run.change(
+            workspace.owner(), RECONCILE, JsonObject.of("decision", "apply", "orders", orders));
+      }
+    }
+  }
+
   /** Applying a later sale would undo whatever happened to its order's tickets meanwhile. */
   private static void checkPendingTickets(Run run, Workspace workspace) {
     String owner = workspace.owner();
-    for (JsonObject sale : objects(run.read(owner, "/v1/restore/later-sales"), "items")) {
+    for (JsonObject sale : pendingSales(run, workspace)) {
       String order = sale.getString("order");
       String tickets = "/v1/events/%s/orders/%s/tickets".formatted(sale.getString("event"), order);
       Response restored = run.send("GET", tickets, owner, null, Map.of());
