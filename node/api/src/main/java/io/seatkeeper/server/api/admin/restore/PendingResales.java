@@ -6,62 +6,197 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.admin.restore.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Finds the other party to the resale of a pending sale's ticket. */
+/**
+ * The returned tickets of one group's pending sales. The engine resells an offered ticket as soon
+ * as its place is gone, so applying such sales in the wrong order would resell the wrong tickets.
+ */
 final class PendingResales {
-  private PendingResales() {}
+  private final Map<String, LaterSale> undecided = new HashMap<>();
 
-  /**
-   * The orders whose returned tickets a sale takes. Applying it before them would resell those
-   * tickets again, and make a refund due that has been made.
-   */
-  static List<String> sellersTo(ShardView shard, LaterSale sale) {
-    List<Offer> offers = new ArrayList<>();
-    for (LaterPlace place : sale.places()) {
-      EventView event = WithheldSeats.eventOf(shard, place);
-      if (event != null && place.after() > 0) {
-        event.returnOffers(place.object(), true).stream()
-            .filter(offer -> offer.ticket().buyerOrder().equals(sale.reference()))
-            .forEach(offers::add);
-        // An unclaimed standing place was resold when it was withheld.
-        if (!WithheldSeats.isArea(shard, place)) {
-          offers.addAll(event.returnOffers(place.object(), false));
-        }
+  /** The offers at the end of the backup, by seller. */
+  private final Map<String, List<TicketChange>> laterOffers = new HashMap<>();
+
+  /** Sellers and the unpaid buyers of their standing places at that time, by either party. */
+  private final Map<String, List<String>> partners = new HashMap<>();
+
+  PendingResales(Shard shard, List<LaterSale> pending) {
+    for (LaterSale sale : pending) {
+      undecided.put(sale.reference(), sale);
+      LaterOrder later = sale.order();
+      if (later != null) {
+        laterOffers.put(sale.reference(), offersOf(OrderCodec.decode(later.bytes())));
+      }
+      for (LaterPlace place : sale.places()) {
+        laterOffers(sale, place)
+            .map(TicketChange::buyerOrder)
+            .filter(
+                buyer -> !buyer.isEmpty() && shard.read(view -> WithheldSeats.isArea(view, place)))
+            .forEach(buyer -> pair(sale.reference(), buyer));
       }
     }
-    return offers.stream().map(Offer::order).toList();
+  }
+
+  private void pair(String seller, String buyer) {
+    partners.computeIfAbsent(seller, _ -> new ArrayList<>()).add(buyer);
+    partners.computeIfAbsent(buyer, _ -> new ArrayList<>()).add(seller);
+  }
+
+  void markDecided(LaterSale sale) {
+    undecided.remove(sale.reference());
+  }
+
+  /** An unpaid order without a pending sale, to which a sale's ticket would be resold at once. */
+  Optional<String> findUnpaidBuyer(ShardView shard, LaterSale sale) {
+    return occupants(shard, sale)
+        .filter(buyer -> !undecided.containsKey(buyer))
+        .filter(buyer -> findOrder(shard, sale, buyer).stream().anyMatch(OrderView::awaitsPayment))
+        .findFirst();
+  }
+
+  /** The undecided sales that must be applied before a sale, or together with it. */
+  List<String> prerequisites(ShardView shard, LaterSale sale) {
+    return Stream.of(
+            sale.places().stream().flatMap(place -> sellersTo(shard, sale, place)),
+            occupants(shard, sale),
+            partners.getOrDefault(sale.reference(), List.of()).stream())
+        .flatMap(orders -> orders)
+        .filter(order -> undecided.containsKey(order) && !order.equals(sale.reference()))
+        .toList();
+  }
+
+  /** An undecided sale without which a batch would resell a ticket. */
+  Optional<String> findMissingSale(ShardView shard, List<LaterSale> batch) {
+    Set<String> included = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
+    Stream<String> makingRoom =
+        batch.stream()
+            .flatMap(sale -> sale.places().stream())
+            .filter(place -> WithheldSeats.isArea(shard, place))
+            .map(PlaceKey::of)
+            .distinct()
+            .filter(area -> spareQuantity(shard, area, batch) < 0)
+            .flatMap(
+                area -> undecided.values().stream().filter(sale -> makesRoom(shard, sale, area)))
+            .map(LaterSale::reference);
+    return Stream.concat(
+            batch.stream().flatMap(sale -> prerequisites(shard, sale).stream()), makingRoom)
+        .filter(order -> !included.contains(order))
+        .findFirst();
   }
 
   /**
-   * The unpaid orders that have booked a ticket which a sale still offers to others. Applying the
-   * sale would drop their claim, and resell the ticket before it is paid.
+   * The places of a standing area that are neither booked nor offered once a batch is applied.
+   * Below zero, the batch would resell tickets.
    */
-  static List<String> unpaidBuyersFrom(ShardView shard, LaterSale sale) {
-    OrderView order = shard.order(sale.event(), sale.reference());
-    LaterOrder later = sale.order();
-    if (order == null || later == null) {
-      return List.of();
-    }
-    List<String> buyers = new ArrayList<>();
-    for (TicketChange ticket : order.annotations().tickets().offeredTickets()) {
-      String buyer = ticket.buyerOrder();
-      EventView event = shard.event(ticket.event());
-      if (!buyer.isEmpty() && event != null && event.bookedBy(ticket.object(), buyer) > 0) {
-        TicketChange laterOffer =
-            OrderCodec.decode(later.bytes())
-                .annotations()
-                .tickets()
-                .offerOf(ticket.event(), ticket.object(), ticket.ordinal());
-        if (laterOffer != null && !laterOffer.buyerOrder().equals(buyer)) {
-          buyers.add(buyer);
+  int spareQuantity(ShardView shard, PlaceKey area, List<LaterSale> batch) {
+    EventView event = Objects.requireNonNull(shard.event(area.event()));
+    int object = area.object();
+    int spare = event.venue().object(object).capacity() - event.areaBooked(object);
+    Map<String, Integer> booked = new HashMap<>();
+    List<TicketChange> offers = new ArrayList<>();
+    for (LaterSale sale : batch) {
+      for (LaterPlace place : sale.places()) {
+        if (PlaceKey.of(place).equals(area)) {
+          spare -= WithheldSeats.missingQuantity(shard, sale, place);
+          booked.put(sale.reference(), place.after());
+          laterOffers(sale, place).forEach(offers::add);
         }
       }
     }
-    return buyers;
+    currentOffers(event, object)
+        .filter(offer -> !booked.containsKey(offer.order()))
+        .forEach(offer -> offers.add(offer.ticket()));
+    for (TicketChange offer : offers) {
+      // A claimed ticket shares a place that its buyer has booked.
+      String buyer = offer.buyerOrder();
+      int unshared =
+          buyer.isEmpty() ? 0 : booked.getOrDefault(buyer, event.bookedBy(object, buyer));
+      booked.put(buyer, unshared - 1);
+      spare -= unshared > 0 ? 0 : 1;
+    }
+    return spare;
+  }
+
+  /** Whether a sale gives up places of a standing area, or may end an offer there. */
+  private static boolean makesRoom(ShardView shard, LaterSale sale, PlaceKey area) {
+    return sale.places().stream()
+            .anyMatch(place -> PlaceKey.of(place).equals(area) && place.after() < place.before())
+        || restoredOffers(shard, sale)
+            .anyMatch(offer -> offer.event() == area.event() && offer.object() == area.object());
+  }
+
+  /** The orders that still offer a place which a sale has bought. */
+  private Stream<String> sellersTo(ShardView shard, LaterSale sale, LaterPlace place) {
+    EventView event = WithheldSeats.eventOf(shard, place);
+    if (event == null || (place.after() == 0 && laterOffers(sale, place).findAny().isEmpty())) {
+      return Stream.of();
+    }
+    Stream<Offer> offers =
+        WithheldSeats.isArea(shard, place)
+            ? event.returnOffers(place.object(), true).stream()
+                .filter(offer -> offer.ticket().buyerOrder().equals(sale.reference()))
+            : currentOffers(event, place.object());
+    return offers.map(Offer::order);
+  }
+
+  /** The other orders that have booked a place which a sale offers without their claim. */
+  private Stream<String> occupants(ShardView shard, LaterSale sale) {
+    List<String> orders = new ArrayList<>();
+    for (LaterPlace place : sale.places()) {
+      EventView event = WithheldSeats.eventOf(shard, place);
+      for (TicketChange later : laterOffers(sale, place).toList()) {
+        Stream<String> candidates =
+            event == null || WithheldSeats.isArea(shard, place)
+                ? restoredOffers(shard, sale)
+                    .filter(
+                        offer -> offer.isForTicket(later.event(), later.object(), later.ordinal()))
+                    .map(TicketChange::buyerOrder)
+                : Stream.of(event.order(place.object()));
+        candidates
+            .filter(order -> !List.of("", sale.reference(), later.buyerOrder()).contains(order))
+            .filter(order -> WithheldSeats.bookedQuantity(shard, place, order) > 0)
+            .forEach(orders::add);
+      }
+    }
+    return orders.stream();
+  }
+
+  private Stream<TicketChange> laterOffers(LaterSale sale, LaterPlace place) {
+    return laterOffers.getOrDefault(sale.reference(), List.of()).stream()
+        .filter(offer -> offer.event() == place.event() && offer.object() == place.object());
+  }
+
+  private static Stream<TicketChange> restoredOffers(ShardView shard, LaterSale sale) {
+    return findOrder(shard, sale, sale.reference()).stream()
+        .flatMap(order -> offersOf(order).stream());
+  }
+
+  /** An order in any of a sale's events. */
+  private static Optional<OrderView> findOrder(ShardView shard, LaterSale sale, String reference) {
+    return sale.places().stream()
+        .flatMap(place -> Stream.ofNullable(shard.order(place.event(), reference)))
+        .findFirst();
+  }
+
+  private static Stream<Offer> currentOffers(EventView event, int object) {
+    return Stream.of(true, false).flatMap(claimed -> event.returnOffers(object, claimed).stream());
+  }
+
+  private static List<TicketChange> offersOf(OrderView order) {
+    return order.annotations().tickets().offeredTickets();
   }
 }

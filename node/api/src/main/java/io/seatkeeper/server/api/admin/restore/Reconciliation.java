@@ -12,6 +12,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.admin.restore.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
@@ -23,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -40,21 +42,13 @@ final class Reconciliation {
   private final CommandDispatcher dispatcher;
   private final boolean apply;
   private final Shard shard;
+  private final PendingResales resales;
 
   /** The group's pending sales that need standing places which another sale has. */
   private final Map<PlaceKey, List<LaterSale>> waiting = new HashMap<>();
 
-  /** The group's pending sales by their references. */
-  private final Map<String, LaterSale> pending = new HashMap<>();
-
   private final Set<String> decided = new HashSet<>();
   private final Map<String, String> conflicts = new HashMap<>();
-
-  private record PlaceKey(int event, int object) {
-    static PlaceKey of(LaterPlace place) {
-      return new PlaceKey(place.event(), place.object());
-    }
-  }
 
   /**
    * @param apply false to discard
@@ -68,8 +62,9 @@ final class Reconciliation {
     this.dispatcher = dispatcher;
     this.apply = apply;
     this.shard = findShard(shardRouter, pending);
+    // A discard resells nothing.
+    this.resales = new PendingResales(shard, apply ? pending : List.of());
     for (LaterSale sale : pending) {
-      this.pending.put(sale.reference(), sale);
       for (LaterPlace place : sale.places()) {
         if (shard.read(
             view ->
@@ -99,8 +94,8 @@ final class Reconciliation {
         left.add(sale);
       }
     }
-    // Those that need nobody's seats go first, and a returned ticket's seller precedes its buyer.
-    left.sort(Comparator.comparing(sale -> !undecidedSellers(sale).isEmpty()));
+    // Those that wait for no other sale go first, so that few batches are split.
+    left.sort(Comparator.comparing(sale -> !prerequisites(sale).isEmpty()));
     left.sort(
         Comparator.comparing(
             sale -> sale.places().stream().anyMatch(place -> place.after() > place.before())));
@@ -111,10 +106,7 @@ final class Reconciliation {
         submitOrSplit(batch);
       }
       if (!left.removeIf(this::isDecided)) {
-        List<LaterSale> swaps = findSeatSwaps(left);
-        if (swaps.size() > 1 && submitBatch(swaps) == null) {
-          left.removeIf(this::isDecided);
-        }
+        submitSwaps(left);
       }
     }
     conflicts.keySet().removeAll(decided);
@@ -125,11 +117,8 @@ final class Reconciliation {
     return decided.contains(sale.key());
   }
 
-  private List<LaterSale> undecidedSellers(LaterSale sale) {
-    return shard.read(view -> PendingResales.sellersTo(view, sale)).stream()
-        .flatMap(seller -> Stream.ofNullable(pending.get(seller)))
-        .filter(seller -> !isDecided(seller))
-        .toList();
+  private List<String> prerequisites(LaterSale sale) {
+    return shard.read(view -> resales.prerequisites(view, sale));
   }
 
   private String findConflict(ShardView view, LaterSale sale) {
@@ -139,10 +128,11 @@ final class Reconciliation {
     if (view.event(sale.event()) == null) {
       return "Its event no longer exists.";
     }
-    for (String buyer : PendingResales.unpaidBuyersFrom(view, sale)) {
-      if (!pending.containsKey(buyer)) {
-        return "Order " + buyer + " has booked a ticket that it returned, and has not paid yet.";
-      }
+    Optional<String> buyer = resales.findUnpaidBuyer(view, sale);
+    if (buyer.isPresent()) {
+      return "Order "
+          + buyer.get()
+          + " has booked a ticket that it returned, and has not paid yet.";
     }
     return sale.places().stream()
         .filter(
@@ -163,10 +153,10 @@ final class Reconciliation {
                 .toList());
   }
 
-  /** The sales that wait only for each other's seats, and so must be applied together. */
+  /** The sales that wait only for each other, and so must be applied together. */
   private List<LaterSale> findSeatSwaps(List<LaterSale> left) {
     List<LaterSale> swaps = new ArrayList<>(left);
-    swaps.removeIf(sale -> unavailablePlaces(sale).isEmpty());
+    swaps.removeIf(sale -> unavailablePlaces(sale).isEmpty() && prerequisites(sale).isEmpty());
     boolean pruned = true;
     while (pruned) {
       Set<PlaceKey> released =
@@ -175,10 +165,12 @@ final class Reconciliation {
               .filter(place -> place.after() < place.before())
               .map(PlaceKey::of)
               .collect(Collectors.toSet());
+      Set<String> included = swaps.stream().map(LaterSale::reference).collect(Collectors.toSet());
       pruned =
           swaps.removeIf(
               sale ->
-                  !unavailablePlaces(sale).stream().map(PlaceKey::of).allMatch(released::contains));
+                  !unavailablePlaces(sale).stream().map(PlaceKey::of).allMatch(released::contains)
+                      || !included.containsAll(prerequisites(sale)));
     }
     return swaps;
   }
@@ -189,17 +181,34 @@ final class Reconciliation {
       submitOrSplit(batch.subList(0, batch.size() / 2));
       submitOrSplit(batch.subList(batch.size() / 2, batch.size()));
     } else if (refused != null) {
-      conflicts.put(
-          batch.getFirst().key(),
-          switch (refused.rejection()) {
-            case ORDER_CORRECTED -> "The order has been changed since the restore.";
-            case RETURN_PENDING ->
-                "It bought a ticket from order "
-                    + refused.subject()
-                    + ". Apply or discard that first.";
-            default -> Problem.of(refused).detail();
-          });
+      conflicts.put(batch.getFirst().key(), describe(refused));
     }
+  }
+
+  /** Removes the sales that it decides, or else one that keeps the others from being applied. */
+  private void submitSwaps(List<LaterSale> left) throws InterruptedException {
+    List<LaterSale> swaps = findSeatSwaps(left);
+    Refused refused = swaps.size() > 1 ? submitBatch(swaps) : null;
+    left.removeIf(this::isDecided);
+    if (refused != null && refused.rejection() == Rejection.ORDER_CORRECTED) {
+      for (LaterSale sale : swaps) {
+        if (sale.reference().equals(refused.subject())) {
+          conflicts.put(sale.key(), describe(refused));
+          left.remove(sale);
+        }
+      }
+    }
+  }
+
+  private static String describe(Refused refused) {
+    return switch (refused.rejection()) {
+      case ORDER_CORRECTED -> "The order has been changed since the restore.";
+      case RETURN_PENDING ->
+          "A resale links it to order "
+              + refused.subject()
+              + ". Apply both together, or discard one.";
+      default -> Problem.of(refused).detail();
+    };
   }
 
   /** Null if it succeeded. The seats are unblocked last, so they are never on sale in between. */
@@ -209,12 +218,9 @@ final class Reconciliation {
       // An audit record names the restore whose history belongs to it.
       return new Refused(Rejection.MALFORMED_COMMAND, "sales of different restores");
     }
-    for (LaterSale sale : apply ? batch : List.<LaterSale>of()) {
-      for (LaterSale seller : undecidedSellers(sale)) {
-        if (!batch.contains(seller)) {
-          return new Refused(Rejection.RETURN_PENDING, seller.reference());
-        }
-      }
+    Optional<String> missing = shard.read(view -> resales.findMissingSale(view, batch));
+    if (missing.isPresent()) {
+      return new Refused(Rejection.RETURN_PENDING, missing.get());
     }
     List<Command> commands = new ArrayList<>();
     commands.add(shard.read(view -> buildCommand(view, batch)));
@@ -227,6 +233,7 @@ final class Reconciliation {
       }
     }
     batch.forEach(sale -> decided.add(sale.key()));
+    batch.forEach(resales::markDecided);
     return null;
   }
 
@@ -251,6 +258,12 @@ final class Reconciliation {
                 : WithheldSeats.bookedQuantity(view, place, sale.withheldReference());
         freed.merge(PlaceKey.of(place), free, Integer::sum);
       }
+    }
+    freed.keySet().retainAll(waiting.keySet());
+    if (apply) {
+      // A place that is freed by an offer stays free, because withholding it would resell it.
+      freed.replaceAll(
+          (area, quantity) -> Math.min(quantity, resales.spareQuantity(view, area, batch)));
     }
     Set<String> keys = batch.stream().map(LaterSale::key).collect(Collectors.toSet());
     freed.forEach((place, quantity) -> withholdFreedPlaces(view, place, quantity, keys, bookings));

@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class WithheldSeats {
   private WithheldSeats() {}
 
+  record PlaceKey(int event, int object) {
+    static PlaceKey of(LaterPlace place) {
+      return new PlaceKey(place.event(), place.object());
+    }
+  }
+
   /** The event of a place; null if it or the place is gone, or another place has the index. */
   static @Nullable EventView eventOf(ShardView shard, LaterPlace place) {
     EventView event = shard.event(place.event());

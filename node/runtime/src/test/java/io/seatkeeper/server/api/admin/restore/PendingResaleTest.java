@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
@@ -49,7 +50,9 @@ class PendingResaleTest {
     assertThat(alone.list("conflicts"))
         .extracting("reason")
         .containsExactly(
-            "It bought a ticket from order " + seller.order() + ". Apply or discard that first.");
+            "A resale links it to order "
+                + seller.order()
+                + ". Apply both together, or discard one.");
     assertThat(scene.decide("apply", seller).number("pending")).isEqualTo(1);
     assertThat(scene.decide("apply", buyer).number("pending")).isZero();
   }
@@ -133,8 +136,61 @@ class PendingResaleTest {
     succeeded(resale.accept(invitation));
   }
 
-  private Opened authorise(String seat) {
-    Opened order = resale.shop().order(seat);
+  @Test
+  void shouldApplyASeatSwapWhileAnotherWaitsForItsSeller() throws Exception {
+    resale = TestResale.open(scene.server, "hall", 9);
+    seller = resale.sell("seller@example.org", "A-1");
+    succeeded(resale.offerReturn(seller));
+    Opened buyer = authorise("A-1", "A-2");
+    Opened ada = resale.sell("ada@example.org", "A-3");
+    Opened bob = resale.sell("bob@example.org", "A-4");
+    Opened eve = resale.sell("eve@example.org", "A-5");
+    scene.markRestorePoint();
+    capture(buyer);
+    swap(buyer, "A-2", ada, "A-3");
+    swap(bob, "A-4", eve, "A-5");
+    restore();
+    scene.send("POST", "/v1/restore/promotion", "{}");
+    reducePrice();
+
+    Response result = scene.decide("apply");
+
+    assertThat(result.list("conflicts"))
+        .extracting("order")
+        .containsExactlyInAnyOrder(seller.order(), buyer.order(), ada.order());
+  }
+
+  @Test
+  void shouldNameTheChangedOrderOfTwoThatWaitForEachOther() throws Exception {
+    resale = TestResale.openStanding(scene.server, "gig", 1);
+    seller = resale.sell("seller@example.org", "Floor");
+    scene.markRestorePoint();
+    succeeded(resale.offerReturn(seller));
+    authorise("Floor");
+    restore();
+    scene.send("POST", "/v1/restore/promotion", "{}");
+    reducePrice();
+
+    Response result = scene.decide("apply");
+
+    assertThat(result.list("conflicts"))
+        .extracting("order", "reason")
+        .contains(tuple(seller.order(), "The order has been changed since the restore."));
+  }
+
+  private void swap(Opened one, String itsSeat, Opened other, String otherSeat) {
+    exchange(one, itsSeat, "A-9");
+    exchange(other, otherSeat, itsSeat);
+    exchange(one, "A-9", otherSeat);
+  }
+
+  private void exchange(Opened order, String from, String to) {
+    String body = "{\"returned\":[{\"label\":\"%s\"}],\"taken\":[{\"label\":\"%s\"}]}";
+    succeeded(resale.shop().step(order, "corrections", body.formatted(from, to)));
+  }
+
+  private Opened authorise(String... seats) {
+    Opened order = resale.shop().order(seats);
     succeeded(resale.shop().step(order, "confirmation", paymentOf(order)));
     return order;
   }

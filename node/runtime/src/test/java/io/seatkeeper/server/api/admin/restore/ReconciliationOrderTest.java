@@ -1,0 +1,143 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.TestSeed;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Random returns and resales around a restore point, whose sales are applied in any order. */
+@Tag("integration")
+class ReconciliationOrderTest {
+  private static final int PLACES = 12;
+  private static final int STEPS = 200;
+
+  private final List<Opened> orders = new ArrayList<>();
+  private final List<String> log = new ArrayList<>();
+  @TempDir private Path directory;
+  @AutoClose private RestoreFixture scene;
+  private TestResale resale;
+  private Random random;
+  private boolean standing;
+
+  @RepeatedTest(4)
+  void shouldReachTheEndOfTheBackupWhicheverSaleIsAppliedFirst(RepetitionInfo repetition)
+      throws Exception {
+    long seed = TestSeed.orRandom(repetition);
+    random = new Random(seed);
+    standing = seed % 2 == 0;
+    scene = new RestoreFixture(directory);
+    resale =
+        standing
+            ? TestResale.openStanding(scene.server, "club", PLACES)
+            : TestResale.open(scene.server, "club", PLACES);
+    play(STEPS);
+    scene.markRestorePoint();
+    log.add("restore point");
+    play(STEPS / 2);
+    List<String> expected = describeOrders();
+    scene.restore(true);
+    resale = new TestResale(resale.shop().on(scene.server));
+
+    List<Opened> shuffled = new ArrayList<>(orders);
+    Collections.shuffle(shuffled, random);
+    shuffled.forEach(
+        order -> log.add("apply " + order.order() + scene.decide("apply", order).body()));
+    Response rest = scene.decide("apply");
+
+    String context = "seed " + seed + "\n" + String.join("\n", log);
+    assertThat(rest.list("conflicts")).as(context).isEmpty();
+    assertThat(describeOrders()).as(context).containsExactlyElementsOf(expected);
+  }
+
+  /** Most steps do not fit the order that they pick, and are refused. */
+  private void play(int steps) {
+    for (int step = 0; step < steps; step++) {
+      if (orders.isEmpty() || random.nextInt(4) == 0) {
+        authorise();
+        continue;
+      }
+      Opened order = orders.get(random.nextInt(orders.size()));
+      switch (random.nextInt(8)) {
+        case 0, 1 -> change(order, "payments", paymentOf(order));
+        case 2 -> change(order, "voiding", "{}");
+        case 3 -> change(order, "corrections", "{\"corrections\":0,\"allowance\":100}");
+        case 4 -> change(order, random.nextInt(4) == 0 ? "cancellation" : "refund", "{}");
+        case 5 -> changeReturn(order, "DELETE");
+        default -> changeReturn(order, "PUT");
+      }
+    }
+  }
+
+  private void authorise() {
+    TestShop shop = resale.shop();
+    List<Object> places =
+        standing
+            ? List.of(JsonObject.of("label", "Floor", "quantity", 1 + random.nextInt(2)))
+            : random
+                .ints(1 + random.nextInt(2), 1, PLACES + 1)
+                .distinct()
+                .<Object>mapToObj(seat -> "A-" + seat)
+                .toList();
+    String token = scene.server.token();
+    JsonObject hold = JsonObject.of("holdToken", token, "objects", places);
+    if (scene.server.post(shop.path("/holds"), hold.encode()).status() < 300) {
+      Opened order = TestShop.opened(token, succeeded(shop.requestOrder(token)));
+      orders.add(order);
+      log.add(order.order() + " orders " + places);
+      change(order, "confirmation", paymentOf(order));
+    }
+  }
+
+  private static String paymentOf(Opened order) {
+    return JsonObject.of("payment", "auth-" + order.order()).encode();
+  }
+
+  private void change(Opened order, String step, String body) {
+    if (resale.shop().step(order, step, body).status() < 300) {
+      log.add(order.order() + " " + step);
+    }
+  }
+
+  private void changeReturn(Opened order, String method) {
+    if (resale.shop().state(order).equals("captured") && !resale.tickets(order).isEmpty()) {
+      List<JsonObject> tickets = resale.tickets(order);
+      String ticket = tickets.get(random.nextInt(tickets.size())).getString("ticket");
+      String path = resale.path(order, "/tickets/" + ticket + "/return");
+      Response response =
+          method.equals("PUT") ? scene.server.put(path, "{}") : scene.server.delete(path);
+      log.add(order.order() + " " + method + " return: " + response.status());
+    }
+  }
+
+  /** An order that was voided after the restore point counts as an unfinished checkout. */
+  private List<String> describeOrders() {
+    return orders.stream()
+        .map(resale.shop()::getAsShop)
+        .filter(order -> order.status() == 200 && !order.json("state").equals("voided"))
+        .map(
+            order ->
+                "%s %s, total %s, due %s, refunded %s"
+                    .formatted(
+                        order.json("order"),
+                        order.json("state"),
+                        order.json("total"),
+                        order.json("refundDue"),
+                        order.json("refunded")))
+        .toList();
+  }
+}
