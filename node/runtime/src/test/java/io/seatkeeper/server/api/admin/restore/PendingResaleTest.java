@@ -185,8 +185,9 @@ class PendingResaleTest {
   }
 
   private void exchange(Opened order, String from, String to) {
-    String body = "{\"returned\":[{\"label\":\"%s\"}],\"taken\":[{\"label\":\"%s\"}]}";
-    succeeded(resale.shop().step(order, "corrections", body.formatted(from, to)));
+    String body =
+        "{\"returned\":[{\"label\":\"%s\"}],\"taken\":[{\"label\":\"%s\"}]}".formatted(from, to);
+    succeeded(resale.shop().step(order, "corrections", body));
   }
 
   private Opened authorise(String... seats) {
