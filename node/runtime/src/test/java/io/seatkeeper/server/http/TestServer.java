@@ -366,7 +366,11 @@ public final class TestServer implements AutoCloseable {
 
   /** Stops the node, whose backup then reaches up to now in every log. */
   public void closeWithBackup() {
-    server.router().shards().forEach(shard -> shard.submit(Request.unkeyed(new Tick())).join());
+    for (Shard shard : server.router().shards()) {
+      // A follower gets the reply before it has the entry.
+      var token = shard.submit(Request.unkeyed(new Tick())).join().token();
+      shard.await(token, Duration.ofSeconds(30)).join();
+    }
     close();
   }
 
