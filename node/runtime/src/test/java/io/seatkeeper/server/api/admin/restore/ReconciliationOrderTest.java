@@ -9,12 +9,14 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
@@ -31,13 +33,13 @@ class ReconciliationOrderTest {
   @TempDir private Path directory;
   @AutoClose private RestoreFixture scene;
   private TestResale resale;
+  private long seed;
   private Random random;
   private boolean standing;
 
-  @RepeatedTest(4)
-  void shouldReachTheEndOfTheBackupWhicheverSaleIsAppliedFirst(RepetitionInfo repetition)
-      throws Exception {
-    long seed = TestSeed.orRandom(repetition);
+  @BeforeEach
+  void open(RepetitionInfo repetition) throws IOException {
+    seed = TestSeed.orRandom(repetition);
     random = new Random(seed);
     standing = seed % 2 == 0;
     scene = new RestoreFixture(directory);
@@ -45,6 +47,10 @@ class ReconciliationOrderTest {
         standing
             ? TestResale.openStanding(scene.server, "club", PLACES)
             : TestResale.open(scene.server, "club", PLACES);
+  }
+
+  @RepeatedTest(4)
+  void shouldReachTheEndOfTheBackupWhicheverSaleIsAppliedFirst() throws Exception {
     play(STEPS);
     scene.markRestorePoint();
     log.add("restore point");
