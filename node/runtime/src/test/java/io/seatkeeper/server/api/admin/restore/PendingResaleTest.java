@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -158,6 +159,22 @@ class PendingResaleTest {
     assertThat(result.list("conflicts"))
         .extracting("order")
         .containsExactlyInAnyOrder(seller.order(), buyer.order(), ada.order());
+  }
+
+  @Test
+  void shouldApplyASaleThatWaitsForASeatSwapInTheSameCall() throws Exception {
+    resale = TestResale.open(scene.server, "hall", 9);
+    Opened ada = resale.sell("ada@example.org", "A-1", "A-2");
+    Opened bob = resale.sell("bob@example.org", "A-3");
+    scene.markRestorePoint();
+    swap(ada, "A-1", bob, "A-3");
+    exchange(ada, "A-2", "A-4");
+    Opened eve = resale.sell("eve@example.org", "A-2");
+    restore();
+
+    assertThat(scene.decide("apply").number("decided")).isEqualTo(3);
+    assertThat(Stream.of("A-1", "A-2", "A-3").map(resale.shop()::orderOf))
+        .containsExactly(bob.order(), eve.order(), ada.order());
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
@@ -56,8 +57,10 @@ class ReconciliationOrderTest {
     log.add("restore point");
     play(STEPS / 2);
     List<String> expected = describeOrders();
+    List<String> owners = listSeatOwners();
     scene.restore(true);
     resale = new TestResale(resale.shop().on(scene.server));
+    assertThat(scene.get("/v1/restore").number("pending")).as("seed " + seed).isPositive();
 
     List<Opened> shuffled = new ArrayList<>(orders);
     Collections.shuffle(shuffled, random);
@@ -68,6 +71,7 @@ class ReconciliationOrderTest {
     String context = "seed " + seed + "\n" + String.join("\n", log);
     assertThat(rest.list("conflicts")).as(context).isEmpty();
     assertThat(describeOrders()).as(context).containsExactlyElementsOf(expected);
+    assertThat(listSeatOwners()).as(context).containsExactlyElementsOf(owners);
   }
 
   /** Most steps do not fit the order that they pick, and are refused. */
@@ -133,17 +137,26 @@ class ReconciliationOrderTest {
   /** An order that was voided after the restore point counts as an unfinished checkout. */
   private List<String> describeOrders() {
     return orders.stream()
-        .map(resale.shop()::getAsShop)
-        .filter(order -> order.status() == 200 && !order.json("state").equals("voided"))
-        .map(
-            order ->
-                "%s %s, total %s, due %s, refunded %s"
-                    .formatted(
-                        order.json("order"),
-                        order.json("state"),
-                        order.json("total"),
-                        order.json("refundDue"),
-                        order.json("refunded")))
+        .filter(order -> !resale.shop().state(order).equals("voided"))
+        .map(this::describe)
+        .toList();
+  }
+
+  private String describe(Opened order) {
+    Response details = resale.shop().getAsShop(order);
+    return "%s %s, total %s, due %s, refunded %s, tickets %s"
+        .formatted(
+            order.order(),
+            details.json("state"),
+            details.json("total"),
+            details.json("refundDue"),
+            details.json("refunded"),
+            resale.tickets(order).stream().map(ticket -> ticket.getValue("resale")).toList());
+  }
+
+  private List<String> listSeatOwners() {
+    return IntStream.rangeClosed(1, standing ? 0 : PLACES)
+        .mapToObj(seat -> resale.shop().orderOf("A-" + seat))
         .toList();
   }
 }
