@@ -38,6 +38,7 @@ public final class Golden {
           ", withoutFees=false",
           ", note=ShopNote[reference=, metadata=, basket=, source=]",
           ", attempt=PaymentAttempt[payment=, method=]",
+          ", allocations=[]",
           ", evenSecond=false",
           ", taken=0",
           ", role=OWNER",

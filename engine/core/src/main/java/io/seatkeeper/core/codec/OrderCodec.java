@@ -7,10 +7,12 @@ import io.seatkeeper.core.codec.format.UnknownFormatException;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.codec.wire.OrderMessage;
 import io.seatkeeper.core.codec.wire.RestoreBookingsMessage;
+import io.seatkeeper.core.codec.wire.RestoredAllocationMessage;
 import io.seatkeeper.core.codec.wire.RestoredBookingMessage;
 import io.seatkeeper.core.codec.wire.RestoredOrderMessage;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.state.OrderView;
@@ -58,6 +60,15 @@ public final class OrderCodec {
               .setReference(validText(booking.reference()))
               .setQuantity(booking.quantity()));
     }
+    for (RestoredAllocation allocation : command.allocations()) {
+      message.addAllocations(
+          RestoredAllocationMessage.newBuilder()
+              .setEvent(allocation.event())
+              .setObject(allocation.object())
+              .setReference(validText(allocation.reference()))
+              .setChannel(validText(allocation.channel()))
+              .setQuantity(allocation.quantity()));
+    }
     return message.build();
   }
 
@@ -79,6 +90,17 @@ public final class OrderCodec {
               booking.getReference(),
               booking.getQuantity()));
     }
-    return new RestoreBookings(message.getEvent(), orders, bookings);
+    List<RestoredAllocation> allocations = new ArrayList<>();
+    for (RestoredAllocationMessage allocation : message.getAllocationsList()) {
+      requireKnown(allocation);
+      allocations.add(
+          new RestoredAllocation(
+              allocation.getEvent(),
+              allocation.getObject(),
+              allocation.getReference(),
+              allocation.getChannel(),
+              allocation.getQuantity()));
+    }
+    return new RestoreBookings(message.getEvent(), orders, bookings, allocations);
   }
 }

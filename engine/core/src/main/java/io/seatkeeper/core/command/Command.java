@@ -363,11 +363,20 @@ public sealed interface Command
    *
    * @param event any event of the group
    */
-  record RestoreBookings(int event, List<RestoredOrder> orders, List<RestoredBooking> bookings)
+  record RestoreBookings(
+      int event,
+      List<RestoredOrder> orders,
+      List<RestoredBooking> bookings,
+      List<RestoredAllocation> allocations)
       implements SaleCommand {
     public RestoreBookings {
       orders = List.copyOf(orders);
       bookings = List.copyOf(bookings);
+      allocations = List.copyOf(allocations);
+    }
+
+    public RestoreBookings(int event, List<RestoredOrder> orders, List<RestoredBooking> bookings) {
+      this(event, orders, bookings, List.of());
     }
   }
 
@@ -381,6 +390,13 @@ public sealed interface Command
 
   /** The target quantity of a booking that has no order. */
   record RestoredBooking(int event, int object, String reference, int quantity) {}
+
+  /**
+   * How many of the standing places that a restore books under a reference come from a channel, as
+   * far as it has room. The rest come from the general allotment first.
+   */
+  record RestoredAllocation(
+      int event, int object, String reference, String channel, int quantity) {}
 
   /** Advances time, so that deadlines pass on an idle shard. */
   record Tick() implements ShardCommand {}

@@ -3,6 +3,7 @@ package io.seatkeeper.core.engine;
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.codec.format.UnreadableException;
 import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.order.OrderLine;
@@ -68,11 +69,16 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
 
   @Override
   public @Nullable Outcome check(RestoreBookings command) {
-    Refused refused = selectionCheck.checkFeature(VersionedFeature.RESTORING);
+    Refused refused =
+        selectionCheck.checkFeature(
+            command.allocations().isEmpty()
+                ? VersionedFeature.RESTORING
+                : VersionedFeature.RESTORED_ALLOCATIONS);
     if (refused != null) {
       return refused;
     }
-    if (command.orders().size() + command.bookings().size() > Limits.RESTORED_PER_COMMAND) {
+    if (Math.max(command.orders().size() + command.bookings().size(), command.allocations().size())
+        > Limits.RESTORED_PER_COMMAND) {
       return new Refused(Rejection.TOO_MANY_OBJECTS, Integer.toString(Limits.RESTORED_PER_COMMAND));
     }
     Plan plan = new Plan();
@@ -114,7 +120,9 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
       plan.quantities.put(
           new Claim(booking.event(), booking.object(), reference), booking.quantity());
     }
-    return null;
+    return command.allocations().stream().anyMatch(allocation -> allocation.quantity() < 1)
+        ? new Refused(Rejection.MALFORMED_COMMAND, "allocation")
+        : null;
   }
 
   /** Null when it is not a valid order. Its deadline was in another log's time, and is over. */
@@ -286,26 +294,44 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     int changed = 0;
     for (Claim claim : plan.quantities.keySet()) {
       int delta = quantityDelta(plan, claim);
+      changed += delta == 0 ? 0 : 1;
       if (delta < 0) {
         transfers.releaseBooked(
             selectionCheck.checkedEvent(claim.event), claim.object, -delta, claim.reference);
-        changed++;
       }
     }
+    command.allocations().forEach(allocation -> bookInChannel(plan, allocation));
     for (Claim claim : plan.quantities.keySet()) {
-      int delta = quantityDelta(plan, claim);
-      if (delta > 0) {
-        transfers.bookFree(
-            selectionCheck.checkedEvent(claim.event),
-            claim.object,
-            delta,
-            PurchaseScope.EVERY,
-            claim.reference,
-            plan.buyers.getOrDefault(claim.reference, ""));
-        changed++;
-      }
+      book(plan, claim, quantityDelta(plan, claim), PurchaseScope.EVERY);
     }
     plan.orders.forEach(orders::storeAndPublish);
     return new StatusChanged(changed);
+  }
+
+  /** A retry has no claims, so an allocation without one is ignored. */
+  private void bookInChannel(Plan plan, RestoredAllocation allocation) {
+    Claim claim = new Claim(allocation.event(), allocation.object(), allocation.reference());
+    EventState event = plan.quantities.containsKey(claim) ? state.event(claim.event) : null;
+    if (event != null && event.objects().isArea(claim.object)) {
+      PurchaseScope channel = new PurchaseScope(false, false, List.of(allocation.channel()));
+      int wanted = Math.min(allocation.quantity(), quantityDelta(plan, claim));
+      book(
+          plan,
+          claim,
+          Math.min(wanted, channel.freeCapacity(event, event.area(claim.object))),
+          channel);
+    }
+  }
+
+  private void book(Plan plan, Claim claim, int quantity, PurchaseScope scope) {
+    if (quantity > 0) {
+      transfers.bookFree(
+          selectionCheck.checkedEvent(claim.event),
+          claim.object,
+          quantity,
+          scope,
+          claim.reference,
+          plan.buyers.getOrDefault(claim.reference, ""));
+    }
   }
 }

@@ -225,6 +225,11 @@ final class ArchivedEventView implements EventView {
   }
 
   @Override
+  public int bookedInAllotment(int object, String channel, String reference) {
+    return content().bookedInAllotment(object, channel, reference);
+  }
+
+  @Override
   public int bookedBy(int object, String reference) {
     return content().bookedBy(object, reference);
   }

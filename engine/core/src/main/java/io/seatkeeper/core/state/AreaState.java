@@ -121,9 +121,15 @@ public final class AreaState {
     return bookings.quantity(order);
   }
 
-  public boolean hasGeneralBooking(String order) {
+  int bookedIn(int channel, String order) {
     return bookings.sharesOf(orders.numberOf(order)).stream()
-        .anyMatch(share -> share.channel == GENERAL);
+        .filter(share -> share.channel == channel)
+        .mapToInt(Share::quantity)
+        .sum();
+  }
+
+  public boolean hasGeneralBooking(String order) {
+    return bookedIn(GENERAL, order) > 0;
   }
 
   /** The capacity of the general allotment that is available or held. */

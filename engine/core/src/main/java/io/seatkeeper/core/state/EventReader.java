@@ -254,6 +254,13 @@ final class EventReader implements EventView {
   }
 
   @Override
+  public int bookedInAllotment(int object, String channel, String reference) {
+    return event.objects().isArea(object)
+        ? event.area(object).bookedIn(event.channels().numberOf(channel), reference)
+        : 0;
+  }
+
+  @Override
   public int bookedBy(int object, String reference) {
     return event.objects().isArea(object)
         ? event.areaBookedBy(object, reference)

@@ -166,6 +166,14 @@ public interface EventView {
   /** Each owner's quantity in an area: by allotment, then holds by token and bookings by order. */
   List<AreaShareView> areaShares(int object);
 
+  /** The places that are booked under a reference in one allotment of an area. */
+  default int bookedInAllotment(int object, String channel, String reference) {
+    return areaShares(object).stream()
+        .filter(share -> share.order().equals(reference) && share.channel().equals(channel))
+        .mapToInt(AreaShareView::quantity)
+        .sum();
+  }
+
   /** The quantity of an object that is booked under a reference; 1 or 0 for a seat. */
   default int bookedBy(int object, String reference) {
     if (venue().areaOf(object) < 0) {

@@ -104,6 +104,7 @@ public final class MinimumCommandVersion {
   private static final int TWENTY_SIXTH = 26;
   private static final int TWENTY_EIGHTH = 28;
   private static final int TWENTY_NINTH = 29;
+  private static final int THIRTIETH = 30;
 
   private MinimumCommandVersion() {}
 
@@ -183,7 +184,8 @@ public final class MinimumCommandVersion {
       case ChangeObjectStatus(_, _, _, _) -> FIRST;
       case ChangePlaces(List<ObjectStatusStep> steps) ->
           steps.stream().mapToInt(step -> ofAccess(step.access())).reduce(THIRTEENTH, Math::max);
-      case Command.RestoreBookings(_, _, _) -> SEVENTEENTH;
+      case Command.RestoreBookings(_, _, _, List<Command.RestoredAllocation> allocations) ->
+          allocations.isEmpty() ? SEVENTEENTH : THIRTIETH;
     };
   }
 

@@ -160,7 +160,10 @@ public enum VersionedFeature {
   /** Orders record a payment that completes elsewhere, and can be booked after their expiry. */
   PAYMENT_ATTEMPTS(29),
   /** Orders record the campaign or website that brought their buyer. */
-  ORDER_SOURCES(29);
+  ORDER_SOURCES(29),
+
+  /** A restore books standing places in the channels that sold them. */
+  RESTORED_ALLOCATIONS(30);
 
   private final int since;
 

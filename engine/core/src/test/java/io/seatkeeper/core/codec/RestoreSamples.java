@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
@@ -29,12 +30,18 @@ final class RestoreSamples {
             new RestoreBookings(
                 number(random),
                 list(random, RestoreSamples::order),
-                list(random, RestoreSamples::booking)));
+                list(random, RestoreSamples::booking),
+                list(random, RestoreSamples::allocation)));
     return kinds;
   }
 
   private static RestoredOrder order(Random random) {
     return new RestoredOrder(Bytes.copyOf(text(random).getBytes(UTF_8)), random.nextLong());
+  }
+
+  private static RestoredAllocation allocation(Random random) {
+    return new RestoredAllocation(
+        number(random), number(random), text(random), text(random), number(random));
   }
 
   private static RestoredBooking booking(Random random) {

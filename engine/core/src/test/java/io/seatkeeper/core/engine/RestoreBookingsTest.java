@@ -9,10 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.outcome.OrderState;
@@ -21,6 +23,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Outcome.StatusChanged;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
@@ -152,6 +155,35 @@ final class RestoreBookingsTest {
     assertThat(apply(restore(attempted, 0))).isEqualTo(new StatusChanged(0));
     assertThat(restored.order(event, "later").withDeadline(0)).isEqualTo(attempted.withDeadline(0));
     restored.shard.engine.verify();
+  }
+
+  @Test
+  void shouldBookStandingPlacesInTheirChannelAsFarAsItHasRoom() {
+    apply(new SwitchBehaviour(VersionedFeature.RESTORED_ALLOCATIONS.sinceVersion()));
+    apply(
+        EngineFixture.update(
+            event, EngineFixture.allotments(EngineFixture.AREA, new ChannelCapacity("club", 2))));
+
+    assertThat(apply(restoreInClub(3))).isEqualTo(new StatusChanged(1));
+    assertThat(apply(restoreInClub(3))).as("a retry").isEqualTo(new StatusChanged(0));
+
+    assertThat(restored.shard.view(event).allotments(EngineFixture.AREA))
+        .containsExactly(new AllotmentView("", 8, 0, 1), new AllotmentView("club", 2, 0, 2));
+    restored.shard.engine.verify();
+  }
+
+  @Test
+  void shouldRefuseAllocationsAtAnOldFeatureVersion() {
+    assertThat(apply(restoreInClub(1))).isInstanceOf(Refused.class);
+    assertThat(restored.shard.view(event).areaBooked(EngineFixture.AREA)).isZero();
+  }
+
+  private Command restoreInClub(int quantity) {
+    return new RestoreBookings(
+        event,
+        List.of(),
+        List.of(new RestoredBooking(event, EngineFixture.AREA, "shop", quantity)),
+        List.of(new RestoredAllocation(event, EngineFixture.AREA, "shop", "club", quantity)));
   }
 
   private OrderView sell(OrderFixture seller, String order, long token, int seat) {

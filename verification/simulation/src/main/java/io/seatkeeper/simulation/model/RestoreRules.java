@@ -5,8 +5,10 @@ import static io.seatkeeper.simulation.model.NaiveObject.FREE;
 
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.codec.format.UnreadableException;
+import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.order.OrderLine;
@@ -54,10 +56,14 @@ final class RestoreRules {
   }
 
   Outcome restore(RestoreBookings command) {
-    shard.checkBehaviour(17);
+    shard.checkBehaviour(command.allocations().isEmpty() ? 17 : 30);
     NaiveEvent home = event(command.event());
     command.orders().forEach(order -> planRestore(home, order));
     command.bookings().forEach(booking -> planRestore(home, booking));
+    ModelRejection.throwIf(
+        command.allocations().stream().anyMatch(allocation -> allocation.quantity() < 1),
+        Rejection.MALFORMED_COMMAND,
+        "allocation");
     wanted.forEach((claim, quantity) -> checkPlace(home, claim, quantity));
     wanted.keySet().forEach(this::checkCapacity);
     List<Claim> released =
@@ -70,7 +76,8 @@ final class RestoreRules {
       shard.beginChange();
     }
     released.forEach(this::release);
-    booked.forEach(this::book);
+    command.allocations().forEach(this::bookInChannel);
+    booked.forEach(claim -> book(claim, quantityDelta(claim), ChannelAccess.EVERY));
     for (OrderView order : changed) {
       shard.orders.remove(findExistingOrder(order));
       shard.orders.add(order);
@@ -188,12 +195,31 @@ final class RestoreRules {
     shard.recordChange(object, Change.Reason.RELEASED, previous, quantity, 0, claim.reference);
   }
 
-  private void book(Claim claim) {
+  private void bookInChannel(RestoredAllocation allocation) {
+    Claim claim = new Claim(allocation.event(), allocation.object(), allocation.reference());
+    String channel = allocation.channel();
+    if (!wanted.containsKey(claim) || !object(claim).isArea() || channel.isEmpty()) {
+      return;
+    }
+    int room =
+        object(claim).allotments().stream()
+            .filter(allotment -> allotment.channel().equals(channel))
+            .mapToInt(allotment -> allotment.capacity() - object(claim).takenInChannel(channel))
+            .sum();
+    book(
+        claim,
+        Math.min(room, Math.min(allocation.quantity(), quantityDelta(claim))),
+        new ChannelAccess(false, List.of(channel), Caller.ORGANISER, true));
+  }
+
+  private void book(Claim claim, int quantity, ChannelAccess access) {
+    if (quantity <= 0) {
+      return;
+    }
     NaiveObject object = object(claim);
-    int quantity = quantityDelta(claim);
     String buyer = buyers.getOrDefault(claim.reference, "");
     if (object.isArea()) {
-      AreaRules.takePlaces(object, ChannelAccess.EVERY, quantity, 0, claim.reference, buyer);
+      AreaRules.takePlaces(object, access, quantity, 0, claim.reference, buyer);
     } else {
       object.status = BOOKED;
       object.order = claim.reference;

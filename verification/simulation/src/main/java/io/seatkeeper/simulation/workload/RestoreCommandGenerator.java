@@ -4,13 +4,18 @@ import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Command.StartReceiptSeries;
+import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Generates the commands of a restore: earlier states of orders, copies of them, and bookings. */
 public final class RestoreCommandGenerator {
@@ -37,6 +42,7 @@ public final class RestoreCommandGenerator {
     List<OrderView> present =
         context.orders(event.event()).stream()
             .filter(order -> !order.reference().startsWith("order-"))
+            .filter(order -> !order.reference().equals("paid-1"))
             .toList();
     earlierOrders.addAll(present);
     earlierOrders.subList(0, Math.max(0, earlierOrders.size() - 200)).clear();
@@ -52,7 +58,45 @@ public final class RestoreCommandGenerator {
         left--) {
       bookings.add(restoredBooking(event));
     }
-    return new RestoreBookings(random.onceIn(40) ? 0 : event.event(), orders, bookings);
+    return new RestoreBookings(
+        random.onceIn(40) ? 0 : event.event(),
+        orders,
+        bookings,
+        allocations(event, known, bookings));
+  }
+
+  /** Some name seats, full or unknown channels, or references that the command does not book. */
+  private List<RestoredAllocation> allocations(
+      EventView event, List<OrderView> orders, List<RestoredBooking> bookings) {
+    if (!VersionedFeature.RESTORED_ALLOCATIONS.isEnabledAt(context.behaviourVersion())
+        && !random.onceIn(20)) {
+      return List.of();
+    }
+    List<RestoredAllocation> allocations = new ArrayList<>();
+    for (RestoredBooking booking : bookings) {
+      allocations.add(allocation(event, booking.object(), booking.reference()));
+    }
+    for (OrderView order : orders.stream().distinct().limit(20).toList()) {
+      for (OrderLine line : order.lines()) {
+        if (line.event() == event.event() && event.venue().areaOf(line.object()) >= 0) {
+          allocations.add(allocation(event, line.object(), order.reference()));
+        }
+      }
+    }
+    return allocations;
+  }
+
+  private RestoredAllocation allocation(EventView event, int object, String reference) {
+    List<String> channels = new ArrayList<>(List.of("nobody"));
+    if (object >= 0) {
+      event.allotments(object).stream().map(AllotmentView::channel).forEach(channels::add);
+    }
+    return new RestoredAllocation(
+        event.event(),
+        object,
+        reference,
+        random.chance(70) ? channels.getLast() : random.oneOf(channels),
+        random.onceIn(200) ? 0 : random.between(1, 2));
   }
 
   private RestoredOrder restoredOrder(OrderView earlier, List<OrderView> present) {
@@ -96,7 +140,15 @@ public final class RestoreCommandGenerator {
   }
 
   private RestoredBooking restoredBooking(EventView event) {
-    int object = random.between(0, event.venue().objectCount() - 1);
+    List<Integer> allocated =
+        IntStream.range(0, event.venue().objectCount())
+            .filter(each -> event.allotments(each).size() > 1)
+            .boxed()
+            .toList();
+    int object =
+        !allocated.isEmpty() && random.chance(40)
+            ? random.oneOf(allocated)
+            : random.between(0, event.venue().objectCount() - 1);
     String reference =
         event.order(object).isEmpty() || random.chance(30)
             ? random.oneOf("withheld-1", "withheld-2", random.onceIn(10) ? "" : "withheld-1")
