@@ -126,6 +126,7 @@ class ModuleArrowsTest {
           "admin.access",
           "admin.idempotency",
           "admin.kinds",
+          "admin.reconciliation",
           "admin.restore",
           "admin.openapi");
 

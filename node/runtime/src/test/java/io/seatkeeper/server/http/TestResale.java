@@ -75,10 +75,12 @@ public record TestResale(TestShop shop) {
                     JsonObject.of("key", 2, "label", "Circle"))),
             "subChart",
             subChart);
-    succeeded(server.post("/v1/charts/" + event, chart.encode()));
+    succeeded(server.post("/v1/charts/" + event.replace('.', '-'), chart.encode()));
     succeeded(
         server.post(
-            "/v1/events", JsonObject.of("key", event, "chart", event, "name", "Gala").encode()));
+            "/v1/events",
+            JsonObject.of("key", event, "chart", event.replace('.', '-'), "name", "Gala")
+                .encode()));
     TestShop shop = new TestShop(server, event, 600_000);
     succeeded(server.put(shop.path("/prices"), TestShop.PRICES));
     TestResale resale = new TestResale(shop);

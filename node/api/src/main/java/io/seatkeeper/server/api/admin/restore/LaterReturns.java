@@ -7,7 +7,10 @@ import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.admin.reconciliation.AreaForecast;
+import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import java.io.IOException;
 import java.util.HashSet;
@@ -67,14 +70,17 @@ final class LaterReturns {
   }
 
   /** The free quantity that can be withheld. The engine resells the oldest offers first. */
-  int withholdableQuantity(ShardView shard, LaterPlace place) {
+  int withholdableQuantity(ShardView shard, LaterSale sale, LaterPlace place) {
     EventView event = WithheldSeats.eventOf(shard, place);
+    if (event == null || !WithheldSeats.isArea(shard, place)) {
+      return WithheldSeats.freeQuantity(shard, place);
+    }
     long kept =
-        event == null || !WithheldSeats.isArea(shard, place)
-            ? 0
-            : event.returnOffers(place.object(), false).stream()
-                .dropWhile(offer -> resold.contains(new Ticket(offer.order(), offer.ticket())))
-                .count();
-    return WithheldSeats.freeQuantity(shard, place) - (int) kept;
+        event.returnOffers(place.object(), false).stream()
+            .dropWhile(offer -> resold.contains(new Ticket(offer.order(), offer.ticket())))
+            .count();
+    return new AreaForecast(event, place.object(), (int) kept)
+        .withholdableQuantity(
+            WithheldSeats.allocations(shard, sale, place, sale.withheldReference()));
   }
 }

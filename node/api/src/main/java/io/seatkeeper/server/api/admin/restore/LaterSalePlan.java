@@ -18,6 +18,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.backup.BackupContents;
+import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
@@ -181,7 +182,8 @@ final class LaterSalePlan {
                         place.object(),
                         place.label(),
                         place.before(),
-                        place.after()))
+                        place.after(),
+                        place.channels()))
             .toList(),
         after == null ? List.of() : orderHistory(after),
         true,
@@ -208,12 +210,12 @@ final class LaterSalePlan {
     ShardView shard = home.shard();
     for (LaterPlace place : sale.places()) {
       int missing = WithheldSeats.missingQuantity(shard, sale, place);
-      if (missing > returns.withholdableQuantity(shard, place)) {
+      if (missing > returns.withholdableQuantity(shard, sale, place)) {
         releaseHolds(home, place);
       }
-      int more = Math.min(missing, returns.withholdableQuantity(shard, place));
+      int more = Math.min(missing, returns.withholdableQuantity(shard, sale, place));
       if (more > 0 && WithheldSeats.isArea(shard, place)) {
-        applyBookings(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
+        applyCommands(home, List.of(WithheldSeats.withhold(shard, sale, place, more)));
       }
     }
     applyCommands(home, WithheldSeats.block(shard, sale));

@@ -206,7 +206,7 @@ public final class LaterSalesReport {
     List<LaterPlace> places = new ArrayList<>();
     for (OrderLine line : order.lines()) {
       String label = later.get(line.event()).event().venue().object(line.object()).label();
-      places.add(new LaterPlace(line.event(), line.object(), label, 0, line.quantity()));
+      places.add(new LaterPlace(line.event(), line.object(), label, 0, line.quantity(), Map.of()));
     }
     return String.join("; ", LaterPlace.labels(places, LaterPlace::after));
   }

@@ -12,6 +12,7 @@ import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitinglist.WaitingListView;
+import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.admin.reconciliation.Reconciliation;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;

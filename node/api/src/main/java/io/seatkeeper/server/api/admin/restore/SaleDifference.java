@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.restore;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +97,8 @@ record SaleDifference(
                   line.object(),
                   event.event().venue().object(line.object()).label(),
                   bookedQuantity(before, line),
-                  bookedQuantity(after, line)));
+                  bookedQuantity(after, line),
+                  quantityByChannel(event.event(), line.object(), after.reference())));
         }
       }
     }
@@ -134,7 +137,14 @@ record SaleDifference(
                   key(event, reference) + "/booking",
                   _ -> new SaleDifference(event, reference, null, null, new ArrayList<>()))
               .places
-              .add(new LaterPlace(event.event(), object, label, had, has));
+              .add(
+                  new LaterPlace(
+                      event.event(),
+                      object,
+                      label,
+                      had,
+                      has,
+                      quantityByChannel(event, object, reference)));
         }
       }
     }
@@ -150,6 +160,18 @@ record SaleDifference(
     return event.areaShares(object).stream()
         .filter(share -> !share.order().isEmpty())
         .collect(Collectors.toMap(AreaShareView::order, AreaShareView::quantity, Integer::sum));
+  }
+
+  private static Map<String, Integer> quantityByChannel(
+      EventView event, int object, String reference) {
+    Map<String, Integer> quantities = new TreeMap<>();
+    for (AllotmentView allotment : event.allotments(object)) {
+      int booked = event.bookedInAllotment(object, allotment.channel(), reference);
+      if (booked > 0 && !allotment.channel().isEmpty()) {
+        quantities.put(allotment.channel(), booked);
+      }
+    }
+    return quantities;
   }
 
   private static String key(EventView event, String reference) {

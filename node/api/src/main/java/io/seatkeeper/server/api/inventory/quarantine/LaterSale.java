@@ -14,8 +14,10 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
@@ -75,9 +77,21 @@ public record LaterSale(
     }
   }
 
-  /** An object's booked quantity at the restore point and at the end of the backup. */
+  /**
+   * An object's booked quantity at the restore point and at the end of the backup.
+   *
+   * @param channels of a standing area, the part of {@code after} that each channel has sold
+   */
   @io.avaje.jsonb.Json
-  public record LaterPlace(int event, int object, String label, int before, int after) {
+  public record LaterPlace(
+      int event, int object, String label, int before, int after, Map<String, Integer> channels) {
+    public LaterPlace {
+      // Releases before feature version 30 did not store them.
+      channels =
+          Collections.unmodifiableMap(
+              new TreeMap<>(Objects.requireNonNullElse(channels, Map.of())));
+    }
+
     /** The sorted labels of the places with a positive quantity, such as {@code Floor x2}. */
     public static List<String> labels(List<LaterPlace> places, ToIntFunction<LaterPlace> quantity) {
       Map<String, Integer> sums = new TreeMap<>();

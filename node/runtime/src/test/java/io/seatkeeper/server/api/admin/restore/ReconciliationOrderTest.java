@@ -4,6 +4,7 @@ import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -30,6 +31,7 @@ class ReconciliationOrderTest {
   private static final int STEPS = 200;
 
   private final List<Opened> orders = new ArrayList<>();
+  private final List<Link> fans = new ArrayList<>();
   private final List<String> log = new ArrayList<>();
   @TempDir private Path directory;
   @AutoClose private RestoreFixture scene;
@@ -82,12 +84,14 @@ class ReconciliationOrderTest {
         continue;
       }
       Opened order = orders.get(random.nextInt(orders.size()));
-      switch (random.nextInt(8)) {
+      switch (random.nextInt(seed % 4 < 2 ? 8 : 10)) {
         case 0, 1 -> change(order, "payments", paymentOf(order));
         case 2 -> change(order, "voiding", "{}");
         case 3 -> change(order, "corrections", "{\"corrections\":0,\"allowance\":100}");
         case 4 -> change(order, random.nextInt(4) == 0 ? "cancellation" : "refund", "{}");
         case 5 -> changeReturn(order, "DELETE");
+        case 8 -> joinWaitingList();
+        case 9 -> claimOffer();
         default -> changeReturn(order, "PUT");
       }
     }
@@ -106,10 +110,31 @@ class ReconciliationOrderTest {
     String token = scene.server.token();
     JsonObject hold = JsonObject.of("holdToken", token, "objects", places);
     if (scene.server.post(shop.path("/holds"), hold.encode()).status() < 300) {
-      Opened order = TestShop.opened(token, succeeded(shop.requestOrder(token)));
-      orders.add(order);
-      log.add(order.order() + " orders " + places);
-      change(order, "confirmation", paymentOf(order));
+      confirm(TestShop.opened(token, succeeded(shop.requestOrder(token))), places.toString());
+    }
+  }
+
+  private void confirm(Opened order, String places) {
+    orders.add(order);
+    log.add(order.order() + " orders " + places);
+    change(order, "confirmation", paymentOf(order));
+  }
+
+  private void joinWaitingList() {
+    String body =
+        JsonObject.of("mail", "fan" + log.size() + "@example.org", "quantity", 1).encode();
+    Response entry = scene.server.post(resale.shop().path("/waiting-list/entries"), body);
+    if (entry.status() < 300) {
+      fans.add(resale.entryIn((String) entry.json("url")));
+      log.add("a fan joins");
+    }
+  }
+
+  private void claimOffer() {
+    if (!fans.isEmpty()
+        && List.of("allocated", "offered")
+            .contains(resale.entry(fans.getFirst()).getString("status"))) {
+      confirm(resale.claim(fans.removeFirst()), "from the waiting list");
     }
   }
 

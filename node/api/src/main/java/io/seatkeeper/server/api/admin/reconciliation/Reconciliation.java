@@ -1,21 +1,17 @@
-package io.seatkeeper.server.api.admin.restore;
+package io.seatkeeper.server.api.admin.reconciliation;
 
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.RestoreBookings;
-import io.seatkeeper.core.command.Command.RestoredBooking;
-import io.seatkeeper.core.command.Command.RestoredOrder;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.admin.restore.WithheldSeats.PlaceKey;
+import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import io.seatkeeper.server.problem.Problem;
 import java.util.ArrayList;
@@ -35,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Applies or discards some pending later sales of one placement group. Safe to repeat after any
  * failure. Used once, and not on an event loop.
  */
-final class Reconciliation {
+public final class Reconciliation {
   /** Sales per log entry. */
   private static final int BATCH = 200;
 
@@ -43,10 +39,7 @@ final class Reconciliation {
   private final boolean apply;
   private final Shard shard;
   private final PendingResales resales;
-
-  /** The group's pending sales that need standing places which another sale has. */
-  private final Map<PlaceKey, List<LaterSale>> waiting = new HashMap<>();
-
+  private final BatchPlanner planner;
   private final Set<String> decided = new HashSet<>();
   private final Map<String, String> conflicts = new HashMap<>();
 
@@ -54,7 +47,7 @@ final class Reconciliation {
    * @param apply false to discard
    * @param pending all of the group, chosen or not
    */
-  Reconciliation(
+  public Reconciliation(
       ShardRouter shardRouter,
       CommandDispatcher dispatcher,
       boolean apply,
@@ -63,17 +56,8 @@ final class Reconciliation {
     this.apply = apply;
     this.shard = findShard(shardRouter, pending);
     // A discard resells nothing.
-    this.resales = new PendingResales(shard, apply ? pending : List.of());
-    for (LaterSale sale : pending) {
-      for (LaterPlace place : sale.places()) {
-        if (shard.read(
-            view ->
-                WithheldSeats.isArea(view, place)
-                    && WithheldSeats.missingQuantity(view, sale, place) > 0)) {
-          waiting.computeIfAbsent(PlaceKey.of(place), _ -> new ArrayList<>()).add(sale);
-        }
-      }
-    }
+    this.resales = new PendingResales(shard, apply ? pending : List.of(), this::isDecided);
+    this.planner = new BatchPlanner(shard, pending, apply, resales, this::isDecided);
   }
 
   private static Shard findShard(ShardRouter shards, List<LaterSale> sales) {
@@ -84,7 +68,7 @@ final class Reconciliation {
   }
 
   /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */
-  Map<String, String> applyOrDiscard(List<LaterSale> chosen) throws InterruptedException {
+  public Map<String, String> applyOrDiscard(List<LaterSale> chosen) throws InterruptedException {
     List<LaterSale> left = new ArrayList<>();
     for (LaterSale sale : chosen) {
       String conflict = apply ? shard.read(view -> findConflict(view, sale)) : "";
@@ -106,7 +90,10 @@ final class Reconciliation {
         submitOrSplit(batch);
       }
       if (!left.removeIf(this::isDecided)) {
-        submitSwaps(left);
+        submitSwaps(left, false);
+      }
+      if (left.size() == before) {
+        submitSwaps(left, true);
       }
     }
     conflicts.keySet().removeAll(decided);
@@ -185,19 +172,38 @@ final class Reconciliation {
     }
   }
 
-  /** Removes the sales that it decides, or else one that keeps the others from being applied. */
-  private void submitSwaps(List<LaterSale> left) throws InterruptedException {
-    List<LaterSale> swaps = findSeatSwaps(left);
-    Refused refused = swaps.size() > 1 ? submitBatch(swaps) : null;
-    left.removeIf(this::isDecided);
-    if (refused != null && refused.rejection() == Rejection.ORDER_CORRECTED) {
+  /**
+   * Submits each set of linked sales by itself, so that one conflict does not hold up the others.
+   * Removes the sales that it decides, and those that keep others from being applied.
+   *
+   * @param byArea whether all sales of a standing area are linked
+   */
+  private void submitSwaps(List<LaterSale> left, boolean byArea) throws InterruptedException {
+    for (List<LaterSale> swaps :
+        LinkedSales.partition(findSeatSwaps(left), sale -> links(sale, byArea))) {
+      Refused refused = swaps.size() > 1 ? submitBatch(swaps) : null;
+      if (refused == null) {
+        continue;
+      }
       for (LaterSale sale : swaps) {
-        if (sale.reference().equals(refused.subject())) {
+        if (refused.rejection() != Rejection.ORDER_CORRECTED) {
+          conflicts.put(sale.key(), describe(refused));
+        } else if (sale.reference().equals(refused.subject())) {
           conflicts.put(sale.key(), describe(refused));
           left.remove(sale);
         }
       }
     }
+    left.removeIf(this::isDecided);
+  }
+
+  private List<Object> links(LaterSale sale, boolean byArea) {
+    List<Object> links = new ArrayList<>(prerequisites(sale));
+    links.add(sale.reference());
+    sale.places().stream()
+        .filter(place -> byArea || !shard.read(view -> WithheldSeats.isArea(view, place)))
+        .forEach(place -> links.add(PlaceKey.of(place)));
+    return links;
   }
 
   private static String describe(Refused refused) {
@@ -207,6 +213,10 @@ final class Reconciliation {
           "A resale links it to order "
               + refused.subject()
               + ". Apply both together, or discard one.";
+      case AREA_FULL ->
+          refused.subject()
+              + " has too few places for it. Free some, reduce a channel's allocation or raise the"
+              + " capacity.";
       default -> Problem.of(refused).detail();
     };
   }
@@ -218,13 +228,33 @@ final class Reconciliation {
       // An audit record names the restore whose history belongs to it.
       return new Refused(Rejection.MALFORMED_COMMAND, "sales of different restores");
     }
-    Optional<String> missing = shard.read(view -> resales.findMissingSale(view, batch));
-    if (missing.isPresent()) {
-      return new Refused(Rejection.RETURN_PENDING, missing.get());
+    Refused refused = apply ? shard.read(view -> checkResales(view, batch)) : null;
+    refused =
+        refused == null ? submit(series, shard.read(view -> planner.plan(view, batch))) : refused;
+    refused =
+        refused == null
+            ? submit(series, shard.read(view -> WithheldSeats.unblock(view, batch)))
+            : refused;
+    if (refused == null) {
+      batch.forEach(sale -> decided.add(sale.key()));
     }
-    List<Command> commands = new ArrayList<>();
-    commands.add(shard.read(view -> buildCommand(view, batch)));
-    commands.addAll(shard.read(view -> WithheldSeats.unblock(view, batch)));
+    return refused;
+  }
+
+  private @Nullable Refused checkResales(ShardView view, List<LaterSale> batch) {
+    return resales
+        .findMissingSale(view, batch)
+        .map(order -> new Refused(Rejection.RETURN_PENDING, order))
+        .or(
+            () ->
+                resales
+                    .findOverallocatedArea(view, batch)
+                    .map(area -> new Refused(Rejection.AREA_FULL, area)))
+        .orElse(null);
+  }
+
+  private @Nullable Refused submit(int series, List<? extends Command> commands)
+      throws InterruptedException {
     for (Command command : commands) {
       Request request = Request.unkeyed(command).withCaller(LaterSale.BY_RESTORE + series);
       if (allowRejection(() -> dispatcher.submit(shard, request)).outcome()
@@ -232,61 +262,6 @@ final class Reconciliation {
         return refused;
       }
     }
-    batch.forEach(sale -> decided.add(sale.key()));
-    batch.forEach(resales::markDecided);
     return null;
-  }
-
-  private RestoreBookings buildCommand(ShardView view, List<LaterSale> batch) {
-    List<RestoredOrder> orders = new ArrayList<>();
-    List<RestoredBooking> bookings = new ArrayList<>();
-    Map<PlaceKey, Integer> freed = new HashMap<>();
-    for (LaterSale sale : batch) {
-      bookings.addAll(WithheldSeats.release(view, sale));
-      LaterOrder order = sale.order();
-      if (apply && order != null) {
-        orders.add(new RestoredOrder(order.bytes(), order.replacesMillis()));
-      }
-      for (LaterPlace place : sale.places()) {
-        if (apply && order == null && WithheldSeats.eventOf(view, place) != null) {
-          bookings.add(
-              new RestoredBooking(place.event(), place.object(), sale.reference(), place.after()));
-        }
-        int free =
-            apply
-                ? -WithheldSeats.missingQuantity(view, sale, place)
-                : WithheldSeats.bookedQuantity(view, place, sale.withheldReference());
-        freed.merge(PlaceKey.of(place), free, Integer::sum);
-      }
-    }
-    freed.keySet().retainAll(waiting.keySet());
-    if (apply) {
-      // A place that is freed by an offer stays free, because withholding it would resell it.
-      freed.replaceAll(
-          (area, quantity) -> Math.min(quantity, resales.spareQuantity(view, area, batch)));
-    }
-    Set<String> keys = batch.stream().map(LaterSale::key).collect(Collectors.toSet());
-    freed.forEach((place, quantity) -> withholdFreedPlaces(view, place, quantity, keys, bookings));
-    return new RestoreBookings(batch.getFirst().event(), orders, bookings);
-  }
-
-  /** Withholds freed standing places in the same command for the sales that wait for them. */
-  private void withholdFreedPlaces(
-      ShardView view, PlaceKey key, int freed, Set<String> batch, List<RestoredBooking> bookings) {
-    int left = freed;
-    for (LaterSale sale : left > 0 ? waiting.getOrDefault(key, List.of()) : List.<LaterSale>of()) {
-      for (LaterPlace place : sale.places()) {
-        boolean waits =
-            left > 0
-                && PlaceKey.of(place).equals(key)
-                && !batch.contains(sale.key())
-                && !isDecided(sale);
-        int more = waits ? Math.min(left, WithheldSeats.missingQuantity(view, sale, place)) : 0;
-        if (more > 0) {
-          bookings.add(WithheldSeats.withhold(view, sale, place, more));
-          left -= more;
-        }
-      }
-    }
   }
 }

@@ -1,6 +1,8 @@
-package io.seatkeeper.server.api.admin.restore;
+package io.seatkeeper.server.api.admin.reconciliation;
 
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.UpdateObjects;
 import io.seatkeeper.core.command.ObjectUpdate;
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the places of pending later sales off sale. Seats are blocked, even those that another sale
  * still has. Standing places are booked under a reference of their own, as far as there is room.
  */
-final class WithheldSeats {
+public final class WithheldSeats {
   private WithheldSeats() {}
 
   record PlaceKey(int event, int object) {
@@ -30,7 +32,7 @@ final class WithheldSeats {
   }
 
   /** The event of a place; null if it or the place is gone, or another place has the index. */
-  static @Nullable EventView eventOf(ShardView shard, LaterPlace place) {
+  public static @Nullable EventView eventOf(ShardView shard, LaterPlace place) {
     EventView event = shard.event(place.event());
     if (event == null || place.object() >= event.venue().objectCount()) {
       return null;
@@ -45,13 +47,13 @@ final class WithheldSeats {
   }
 
   /** The quantity that a sale needs and has neither booked nor withheld. */
-  static int missingQuantity(ShardView shard, LaterSale sale, LaterPlace place) {
+  public static int missingQuantity(ShardView shard, LaterSale sale, LaterPlace place) {
     return place.after()
         - bookedQuantity(shard, place, sale.reference())
         - bookedQuantity(shard, place, sale.withheldReference());
   }
 
-  static int freeQuantity(ShardView shard, LaterPlace place) {
+  public static int freeQuantity(ShardView shard, LaterPlace place) {
     EventView event = eventOf(shard, place);
     int object = place.object();
     if (event == null) {
@@ -65,16 +67,25 @@ final class WithheldSeats {
         - event.areaBooked(object);
   }
 
-  static boolean isArea(ShardView shard, LaterPlace place) {
+  public static boolean isArea(ShardView shard, LaterPlace place) {
     EventView event = eventOf(shard, place);
     return event != null && event.venue().areaOf(place.object()) >= 0;
+  }
+
+  static List<PlaceKey> areasOf(ShardView shard, List<LaterSale> sales) {
+    return sales.stream()
+        .flatMap(sale -> sale.places().stream())
+        .filter(place -> isArea(shard, place))
+        .map(PlaceKey::of)
+        .distinct()
+        .toList();
   }
 
   /**
    * Blocks the seats that a sale needs, unless they are blocked for another reason. Also blocks an
    * area whose last places are returned ones, which a booking would resell.
    */
-  static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
+  public static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
     return blockCommandsByEvent(
         sale.places().stream()
             .filter(place -> missingQuantity(shard, sale, place) > 0)
@@ -83,8 +94,19 @@ final class WithheldSeats {
         sale.blockReason());
   }
 
+  /** Blocks an area for a sale, unless it is blocked for something other than the given sales. */
+  static List<UpdateObjects> takeOverBlock(
+      ShardView shard, LaterSale sale, LaterPlace area, List<LaterSale> from) {
+    boolean available =
+        isBlockedFor(shard, area, "")
+            || from.stream().anyMatch(other -> isBlockedFor(shard, area, other.blockReason()));
+    return available
+        ? blockCommands(area.event(), List.of(area.object()), sale.blockReason())
+        : List.of();
+  }
+
   /** Ends the blocks that were made for these sales. */
-  static List<UpdateObjects> unblock(ShardView shard, List<LaterSale> sales) {
+  public static List<UpdateObjects> unblock(ShardView shard, List<LaterSale> sales) {
     return blockCommandsByEvent(
         sales.stream()
             .flatMap(
@@ -111,7 +133,7 @@ final class WithheldSeats {
   }
 
   /** The commands that block objects; with an empty reason, that unblock them. */
-  static List<UpdateObjects> blockCommands(int event, List<Integer> objects, String reason) {
+  public static List<UpdateObjects> blockCommands(int event, List<Integer> objects, String reason) {
     return objects.stream()
         .map(object -> new ObjectUpdate(object, null, reason, null, null, null))
         .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
@@ -120,13 +142,53 @@ final class WithheldSeats {
   }
 
   /** Withholds more standing places for a sale. */
-  static RestoredBooking withhold(ShardView shard, LaterSale sale, LaterPlace place, int more) {
+  public static RestoreBookings withhold(
+      ShardView shard, LaterSale sale, LaterPlace place, int more) {
+    return new RestoreBookings(
+        place.event(),
+        List.of(),
+        List.of(withheldBooking(shard, sale, place, more)),
+        allocations(shard, sale, place, sale.withheldReference()));
+  }
+
+  static RestoredBooking withheldBooking(
+      ShardView shard, LaterSale sale, LaterPlace place, int more) {
     int quantity = bookedQuantity(shard, place, sale.withheldReference()) + more;
     return new RestoredBooking(place.event(), place.object(), sale.withheldReference(), quantity);
   }
 
+  /**
+   * The standing places that a sale still needs from channels.
+   *
+   * @param reference that books them: the sale's own, or the one that withholds them
+   */
+  public static List<RestoredAllocation> allocations(
+      ShardView shard, LaterSale sale, LaterPlace place, String reference) {
+    EventView event = eventOf(shard, place);
+    if (event == null) {
+      return List.of();
+    }
+    List<RestoredAllocation> allocations = new ArrayList<>();
+    place
+        .channels()
+        .forEach(
+            (channel, quantity) -> {
+              int booked =
+                  Stream.of(sale.reference(), reference)
+                      .distinct()
+                      .mapToInt(each -> event.bookedInAllotment(place.object(), channel, each))
+                      .sum();
+              if (quantity > booked) {
+                allocations.add(
+                    new RestoredAllocation(
+                        place.event(), place.object(), reference, channel, quantity - booked));
+              }
+            });
+    return allocations;
+  }
+
   /** Releases the standing places that are withheld for a sale. */
-  static List<RestoredBooking> release(ShardView shard, LaterSale sale) {
+  public static List<RestoredBooking> release(ShardView shard, LaterSale sale) {
     return sale.places().stream()
         .filter(place -> bookedQuantity(shard, place, sale.withheldReference()) > 0)
         .map(

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.admin.restore;
+package io.seatkeeper.server.api.admin.reconciliation;
 
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.order.ReturnIndex.Offer;
@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.admin.restore.WithheldSeats.PlaceKey;
+import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,7 +28,8 @@ import java.util.stream.Stream;
  * as its place is gone, so applying such sales in the wrong order would resell the wrong tickets.
  */
 final class PendingResales {
-  private final Map<String, LaterSale> undecided = new HashMap<>();
+  private final Map<String, LaterSale> sales = new HashMap<>();
+  private final Predicate<LaterSale> isDecided;
 
   /** The offers at the end of the backup, by seller. */
   private final Map<String, List<TicketChange>> laterOffers = new HashMap<>();
@@ -34,9 +37,10 @@ final class PendingResales {
   /** Sellers and the unpaid buyers of their standing places at that time, by either party. */
   private final Map<String, List<String>> partners = new HashMap<>();
 
-  PendingResales(Shard shard, List<LaterSale> pending) {
+  PendingResales(Shard shard, List<LaterSale> pending, Predicate<LaterSale> isDecided) {
+    this.isDecided = isDecided;
     for (LaterSale sale : pending) {
-      undecided.put(sale.reference(), sale);
+      sales.put(sale.reference(), sale);
       LaterOrder later = sale.order();
       if (later != null) {
         laterOffers.put(sale.reference(), offersOf(OrderCodec.decode(later.bytes())));
@@ -56,14 +60,15 @@ final class PendingResales {
     partners.computeIfAbsent(buyer, _ -> new ArrayList<>()).add(seller);
   }
 
-  void markDecided(LaterSale sale) {
-    undecided.remove(sale.reference());
+  private boolean isUndecided(String reference) {
+    LaterSale sale = sales.get(reference);
+    return sale != null && !isDecided.test(sale);
   }
 
   /** An unpaid order without a pending sale, to which a sale's ticket would be resold at once. */
   Optional<String> findUnpaidBuyer(ShardView shard, LaterSale sale) {
     return occupants(shard, sale)
-        .filter(buyer -> !undecided.containsKey(buyer))
+        .filter(buyer -> !isUndecided(buyer))
         .filter(buyer -> findOrder(shard, sale, buyer).stream().anyMatch(OrderView::awaitsPayment))
         .findFirst();
   }
@@ -75,7 +80,7 @@ final class PendingResales {
             occupants(shard, sale),
             partners.getOrDefault(sale.reference(), List.of()).stream())
         .flatMap(orders -> orders)
-        .filter(order -> undecided.containsKey(order) && !order.equals(sale.reference()))
+        .filter(order -> isUndecided(order) && !order.equals(sale.reference()))
         .toList();
   }
 
@@ -83,14 +88,12 @@ final class PendingResales {
   Optional<String> findMissingSale(ShardView shard, List<LaterSale> batch) {
     Set<String> included = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
     Stream<String> makingRoom =
-        batch.stream()
-            .flatMap(sale -> sale.places().stream())
-            .filter(place -> WithheldSeats.isArea(shard, place))
-            .map(PlaceKey::of)
-            .distinct()
-            .filter(area -> spareQuantity(shard, area, batch) < 0)
+        WithheldSeats.areasOf(shard, batch).stream()
+            .filter(area -> forecast(shard, area, batch, true).resells())
             .flatMap(
-                area -> undecided.values().stream().filter(sale -> makesRoom(shard, sale, area)))
+                area ->
+                    sales.values().stream()
+                        .filter(sale -> !isDecided.test(sale) && makesRoom(shard, sale, area)))
             .map(LaterSale::reference);
     return Stream.concat(
             batch.stream().flatMap(sale -> prerequisites(shard, sale).stream()), makingRoom)
@@ -99,36 +102,75 @@ final class PendingResales {
   }
 
   /**
-   * The places of a standing area that are neither booked nor offered once a batch is applied.
-   * Below zero, the batch would resell tickets.
+   * The label of an area in which a batch would resell a ticket although channels have room. Their
+   * allocations were smaller when its sales were made.
    */
-  int spareQuantity(ShardView shard, PlaceKey area, List<LaterSale> batch) {
-    EventView event = Objects.requireNonNull(shard.event(area.event()));
-    int object = area.object();
-    int spare = event.venue().object(object).capacity() - event.areaBooked(object);
-    Map<String, Integer> booked = new HashMap<>();
-    List<TicketChange> offers = new ArrayList<>();
-    for (LaterSale sale : batch) {
-      for (LaterPlace place : sale.places()) {
-        if (PlaceKey.of(place).equals(area)) {
-          spare -= WithheldSeats.missingQuantity(shard, sale, place);
-          booked.put(sale.reference(), place.after());
-          laterOffers(sale, place).forEach(offers::add);
-        }
+  Optional<String> findOverallocatedArea(ShardView shard, List<LaterSale> batch) {
+    for (PlaceKey area : WithheldSeats.areasOf(shard, batch)) {
+      AreaForecast forecast = forecast(shard, area, batch, true);
+      if (forecast.resells() && forecast.hasRoomInChannels()) {
+        return Optional.of(
+            Objects.requireNonNull(shard.event(area.event()))
+                .venue()
+                .object(area.object())
+                .label());
       }
     }
+    return Optional.empty();
+  }
+
+  /** A standing area once a batch is applied, or else discarded. */
+  AreaForecast forecast(ShardView shard, PlaceKey area, List<LaterSale> batch, boolean apply) {
+    EventView event = Objects.requireNonNull(shard.event(area.event()));
+    List<LaterSale> applied = apply ? batch : List.of();
+    AreaForecast forecast =
+        new AreaForecast(event, area.object(), countOffers(event, area, applied));
+    forEachPlace(batch, area, (sale, _) -> forecast.release(sale.withheldReference(), 0));
+    forEachPlace(applied, area, (sale, place) -> forecast.release(sale.reference(), place.after()));
+    forEachPlace(
+        applied,
+        area,
+        (sale, place) ->
+            forecast.book(
+                place.after() - event.bookedBy(area.object(), sale.reference()),
+                WithheldSeats.allocations(shard, sale, place, sale.reference())));
+    return forecast;
+  }
+
+  private static void forEachPlace(
+      List<LaterSale> batch, PlaceKey key, BiConsumer<LaterSale, LaterPlace> action) {
+    for (LaterSale sale : batch) {
+      sale.places().stream()
+          .filter(place -> PlaceKey.of(place).equals(key))
+          .forEach(place -> action.accept(sale, place));
+    }
+  }
+
+  /** The offered tickets that need an unbooked place once a batch is applied. */
+  private int countOffers(EventView event, PlaceKey area, List<LaterSale> batch) {
+    int object = area.object();
+    Map<String, Integer> booked = new HashMap<>();
+    List<TicketChange> offers = new ArrayList<>();
+    forEachPlace(
+        batch,
+        area,
+        (sale, place) -> {
+          booked.put(sale.reference(), place.after());
+          laterOffers(sale, place).forEach(offers::add);
+        });
     currentOffers(event, object)
         .filter(offer -> !booked.containsKey(offer.order()))
         .forEach(offer -> offers.add(offer.ticket()));
+    int count = 0;
     for (TicketChange offer : offers) {
       // A claimed ticket shares a place that its buyer has booked.
       String buyer = offer.buyerOrder();
       int unshared =
           buyer.isEmpty() ? 0 : booked.getOrDefault(buyer, event.bookedBy(object, buyer));
       booked.put(buyer, unshared - 1);
-      spare -= unshared > 0 ? 0 : 1;
+      count += unshared > 0 ? 0 : 1;
     }
-    return spare;
+    return count;
   }
 
   /** Whether a sale gives up places of a standing area, or may end an offer there. */
