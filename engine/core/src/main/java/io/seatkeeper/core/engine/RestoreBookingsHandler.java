@@ -294,44 +294,47 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     int changed = 0;
     for (Claim claim : plan.quantities.keySet()) {
       int delta = quantityDelta(plan, claim);
-      changed += delta == 0 ? 0 : 1;
       if (delta < 0) {
         transfers.releaseBooked(
             selectionCheck.checkedEvent(claim.event), claim.object, -delta, claim.reference);
+        changed++;
       }
     }
-    command.allocations().forEach(allocation -> bookInChannel(plan, allocation));
+    for (RestoredAllocation allocation : command.allocations()) {
+      changed += bookInChannel(plan, allocation);
+    }
     for (Claim claim : plan.quantities.keySet()) {
-      book(plan, claim, quantityDelta(plan, claim), PurchaseScope.EVERY);
+      changed += book(plan, claim, quantityDelta(plan, claim), PurchaseScope.EVERY);
     }
     plan.orders.forEach(orders::storeAndPublish);
     return new StatusChanged(changed);
   }
 
   /** A retry has no claims, so an allocation without one is ignored. */
-  private void bookInChannel(Plan plan, RestoredAllocation allocation) {
+  private int bookInChannel(Plan plan, RestoredAllocation allocation) {
     Claim claim = new Claim(allocation.event(), allocation.object(), allocation.reference());
     EventState event = plan.quantities.containsKey(claim) ? state.event(claim.event) : null;
-    if (event != null && event.objects().isArea(claim.object)) {
-      PurchaseScope channel = new PurchaseScope(false, false, List.of(allocation.channel()));
-      int wanted = Math.min(allocation.quantity(), quantityDelta(plan, claim));
-      book(
-          plan,
-          claim,
-          Math.min(wanted, channel.freeCapacity(event, event.area(claim.object))),
-          channel);
+    if (event == null || !event.objects().isArea(claim.object)) {
+      return 0;
     }
+    PurchaseScope channel = new PurchaseScope(false, false, List.of(allocation.channel()));
+    int room = channel.freeCapacity(event, event.area(claim.object));
+    int wanted = Math.min(allocation.quantity(), quantityDelta(plan, claim));
+    return book(plan, claim, Math.min(wanted, room), channel);
   }
 
-  private void book(Plan plan, Claim claim, int quantity, PurchaseScope scope) {
-    if (quantity > 0) {
-      transfers.bookFree(
-          selectionCheck.checkedEvent(claim.event),
-          claim.object,
-          quantity,
-          scope,
-          claim.reference,
-          plan.buyers.getOrDefault(claim.reference, ""));
+  /** Returns the number of changes. */
+  private int book(Plan plan, Claim claim, int quantity, PurchaseScope scope) {
+    if (quantity <= 0) {
+      return 0;
     }
+    transfers.bookFree(
+        selectionCheck.checkedEvent(claim.event),
+        claim.object,
+        quantity,
+        scope,
+        claim.reference,
+        plan.buyers.getOrDefault(claim.reference, ""));
+    return 1;
   }
 }

@@ -164,7 +164,7 @@ final class RestoreBookingsTest {
         EngineFixture.update(
             event, EngineFixture.allotments(EngineFixture.AREA, new ChannelCapacity("club", 2))));
 
-    assertThat(apply(restoreInClub(3))).isEqualTo(new StatusChanged(1));
+    assertThat(apply(restoreInClub(3))).isEqualTo(new StatusChanged(2));
     assertThat(apply(restoreInClub(3))).as("a retry").isEqualTo(new StatusChanged(0));
 
     assertThat(restored.shard.view(event).allotments(EngineFixture.AREA))

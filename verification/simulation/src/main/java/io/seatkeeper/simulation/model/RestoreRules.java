@@ -39,6 +39,8 @@ final class RestoreRules {
               .thenComparingInt(Claim::object)
               .thenComparing(Claim::reference));
 
+  private int bookings;
+
   private record Claim(int event, int object, String reference) {}
 
   RestoreRules(NaiveShard shard) {
@@ -70,9 +72,8 @@ final class RestoreRules {
         wanted.keySet().stream().filter(claim -> quantityDelta(claim) < 0).toList();
     List<Claim> booked =
         wanted.keySet().stream().filter(claim -> quantityDelta(claim) > 0).toList();
-    int changes = released.size() + booked.size();
 
-    if (changes > 0 || !changed.isEmpty()) {
+    if (!released.isEmpty() || !booked.isEmpty() || !changed.isEmpty()) {
       shard.beginChange();
     }
     released.forEach(this::release);
@@ -83,7 +84,7 @@ final class RestoreRules {
       shard.orders.add(order);
       shard.recordChange(events(order).getFirst().orderChanged(order));
     }
-    return new Outcome.StatusChanged(changes);
+    return new Outcome.StatusChanged(released.size() + bookings);
   }
 
   private void planRestore(NaiveEvent home, RestoredOrder restored) {
@@ -226,6 +227,7 @@ final class RestoreRules {
       object.buyer = buyer;
     }
     shard.recordChange(object, Change.Reason.BOOKED, FREE, quantity, 0, claim.reference);
+    bookings++;
   }
 
   private int quantityDelta(Claim claim) {
