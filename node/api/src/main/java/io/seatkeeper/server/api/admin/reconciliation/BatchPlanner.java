@@ -5,28 +5,36 @@ import io.seatkeeper.core.command.Command.RestoreBookings;
 import io.seatkeeper.core.command.Command.RestoredAllocation;
 import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Command.RestoredOrder;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Plans the commands that decide some sales, and keep the places that they free for the others. */
 final class BatchPlanner {
+  /** Bookings and allocations beyond which a command withholds no more, and blocks instead. */
+  private static final int MAX_WITHHELD = Limits.RESTORED_PER_COMMAND / 4;
+
   private final boolean apply;
   private final PendingResales resales;
   private final Predicate<LaterSale> isDecided;
 
   /** The pending sales that need standing places which they neither have nor withhold. */
-  private final Map<PlaceKey, List<Shortage>> shortages = new HashMap<>();
+  private final Map<PlaceKey, Deque<Shortage>> shortages = new HashMap<>();
 
   private record Shortage(LaterSale sale, LaterPlace place) {}
 
@@ -50,14 +58,17 @@ final class BatchPlanner {
                 WithheldSeats.isArea(view, place)
                     && WithheldSeats.missingQuantity(view, sale, place) > 0)) {
           shortages
-              .computeIfAbsent(PlaceKey.of(place), _ -> new ArrayList<>())
+              .computeIfAbsent(PlaceKey.of(place), _ -> new ArrayDeque<>())
               .add(new Shortage(sale, place));
         }
       }
     }
   }
 
-  /** Blocks come first: the waiting list would take a freed place within the same log entry. */
+  /**
+   * An area stays blocked for as long as another sale lacks places in it. That block comes first,
+   * because the waiting list would take a freed place within the same log entry.
+   */
   List<Command> plan(ShardView view, List<LaterSale> batch) {
     List<RestoredOrder> orders = new ArrayList<>();
     List<RestoredBooking> bookings = new ArrayList<>();
@@ -76,55 +87,65 @@ final class BatchPlanner {
         }
       }
     }
+    Set<String> included = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
     List<Command> commands = new ArrayList<>();
+    List<Command> unblocking = new ArrayList<>();
     for (PlaceKey area : WithheldSeats.areasOf(view, batch)) {
       AreaForecast forecast = resales.forecast(view, area, batch, apply);
-      List<Shortage> unmet =
-          withhold(view, forecast, findShortages(forecast, area, batch), bookings, allocations);
-      if (!unmet.isEmpty() && forecast.freeQuantity() > 0) {
-        Shortage next = unmet.getFirst();
-        commands.addAll(WithheldSeats.takeOverBlock(view, next.sale, next.place, batch));
+      LaterSale lacking =
+          withhold(
+              view,
+              forecast,
+              shortages.getOrDefault(area, new ArrayDeque<>()),
+              included,
+              bookings,
+              allocations);
+      if (lacking == null) {
+        unblocking.addAll(WithheldSeats.replaceBlock(view, area, ""));
+      } else {
+        commands.addAll(WithheldSeats.replaceBlock(view, area, lacking.blockReason()));
       }
     }
     commands.add(new RestoreBookings(batch.getFirst().event(), orders, bookings, allocations));
+    commands.addAll(unblocking);
     return commands;
   }
 
-  /** Those of the sales outside a batch; none if it leaves the area full. */
-  private List<Shortage> findShortages(
-      AreaForecast forecast, PlaceKey area, List<LaterSale> batch) {
-    Set<String> included = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
-    return shortages.getOrDefault(area, List.of()).stream()
-        .takeWhile(_ -> forecast.freeQuantity() > 0)
-        .filter(each -> !included.contains(each.sale.reference()) && !isDecided.test(each.sale))
-        .toList();
-  }
-
-  /** Adds the bookings that withhold free places, and returns the shortages that stay. */
-  private static List<Shortage> withhold(
+  /**
+   * Adds the bookings that withhold an area's free places for the sales outside a batch.
+   *
+   * @return the first of those that still lacks places; null for none
+   */
+  private @Nullable LaterSale withhold(
       ShardView view,
       AreaForecast forecast,
-      List<Shortage> waiting,
+      Deque<Shortage> waiting,
+      Set<String> batch,
       List<RestoredBooking> bookings,
       List<RestoredAllocation> allocations) {
-    List<Shortage> unmet = new ArrayList<>();
-    for (Shortage each : waiting) {
-      if (forecast.freeQuantity() <= 0) {
+    LaterSale lacking = null;
+    for (Iterator<Shortage> all = waiting.iterator(); all.hasNext(); ) {
+      boolean full =
+          forecast.freeQuantity() <= 0 || bookings.size() + allocations.size() >= MAX_WITHHELD;
+      if (full && lacking != null) {
         break;
       }
+      Shortage each = all.next();
       int missing = WithheldSeats.missingQuantity(view, each.sale, each.place);
-      List<RestoredAllocation> channels =
-          WithheldSeats.allocations(view, each.sale, each.place, each.sale.withheldReference());
-      int more = Math.min(missing, forecast.withholdableQuantity(channels));
-      if (more > 0) {
-        bookings.add(WithheldSeats.withheldBooking(view, each.sale, each.place, more));
-        allocations.addAll(channels);
-        forecast.book(more, channels);
-      }
-      if (more < missing) {
-        unmet.add(each);
+      if (missing <= 0 || isDecided.test(each.sale)) {
+        all.remove();
+      } else if (!batch.contains(each.sale.reference())) {
+        List<RestoredAllocation> channels =
+            WithheldSeats.allocations(view, each.sale, each.place, each.sale.withheldReference());
+        int more = full ? 0 : Math.min(missing, forecast.withholdableQuantity(channels));
+        if (more > 0) {
+          bookings.add(WithheldSeats.withheldBooking(view, each.sale, each.place, more));
+          allocations.addAll(channels);
+          forecast.book(more, channels);
+        }
+        lacking = lacking == null && more < missing ? each.sale : lacking;
       }
     }
-    return unmet;
+    return lacking;
   }
 }

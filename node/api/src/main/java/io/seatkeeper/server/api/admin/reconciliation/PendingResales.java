@@ -11,7 +11,9 @@ import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +39,9 @@ final class PendingResales {
   /** Sellers and the unpaid buyers of their standing places at that time, by either party. */
   private final Map<String, List<String>> partners = new HashMap<>();
 
+  /** The sales that give up places of a standing area, or may end an offer there. */
+  private final Map<PlaceKey, Deque<LaterSale>> makingRoom = new HashMap<>();
+
   PendingResales(Shard shard, List<LaterSale> pending, Predicate<LaterSale> isDecided) {
     this.isDecided = isDecided;
     for (LaterSale sale : pending) {
@@ -46,6 +51,9 @@ final class PendingResales {
         laterOffers.put(sale.reference(), offersOf(OrderCodec.decode(later.bytes())));
       }
       for (LaterPlace place : sale.places()) {
+        if (shard.read(view -> makesRoom(view, sale, place))) {
+          makingRoom.computeIfAbsent(PlaceKey.of(place), _ -> new ArrayDeque<>()).add(sale);
+        }
         laterOffers(sale, place)
             .map(TicketChange::buyerOrder)
             .filter(
@@ -87,16 +95,13 @@ final class PendingResales {
   /** An undecided sale without which a batch would resell a ticket. */
   Optional<String> findMissingSale(ShardView shard, List<LaterSale> batch) {
     Set<String> included = batch.stream().map(LaterSale::reference).collect(Collectors.toSet());
-    Stream<String> makingRoom =
+    Stream<String> freeing =
         WithheldSeats.areasOf(shard, batch).stream()
             .filter(area -> forecast(shard, area, batch, true).resells())
-            .flatMap(
-                area ->
-                    sales.values().stream()
-                        .filter(sale -> !isDecided.test(sale) && makesRoom(shard, sale, area)))
+            .flatMap(this::undecidedMakingRoom)
             .map(LaterSale::reference);
     return Stream.concat(
-            batch.stream().flatMap(sale -> prerequisites(shard, sale).stream()), makingRoom)
+            batch.stream().flatMap(sale -> prerequisites(shard, sale).stream()), freeing)
         .filter(order -> !included.contains(order))
         .findFirst();
   }
@@ -173,12 +178,20 @@ final class PendingResales {
     return count;
   }
 
-  /** Whether a sale gives up places of a standing area, or may end an offer there. */
-  private static boolean makesRoom(ShardView shard, LaterSale sale, PlaceKey area) {
-    return sale.places().stream()
-            .anyMatch(place -> PlaceKey.of(place).equals(area) && place.after() < place.before())
-        || restoredOffers(shard, sale)
-            .anyMatch(offer -> offer.event() == area.event() && offer.object() == area.object());
+  private Stream<LaterSale> undecidedMakingRoom(PlaceKey area) {
+    Deque<LaterSale> candidates = makingRoom.getOrDefault(area, new ArrayDeque<>());
+    while (!candidates.isEmpty() && isDecided.test(candidates.getFirst())) {
+      candidates.removeFirst();
+    }
+    return candidates.stream().filter(isDecided.negate());
+  }
+
+  private static boolean makesRoom(ShardView shard, LaterSale sale, LaterPlace place) {
+    return WithheldSeats.isArea(shard, place)
+        && (place.after() < place.before()
+            || restoredOffers(shard, sale)
+                .anyMatch(
+                    offer -> offer.event() == place.event() && offer.object() == place.object()));
   }
 
   /** The orders that still offer a place which a sale has bought. */
@@ -239,6 +252,6 @@ final class PendingResales {
   }
 
   private static List<TicketChange> offersOf(OrderView order) {
-    return order.annotations().tickets().offeredTickets();
+    return order.state().isBooked() ? order.annotations().tickets().offeredTickets() : List.of();
   }
 }

@@ -3,6 +3,8 @@ package io.seatkeeper.server.api.admin.reconciliation;
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 
 import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.RestoreBookings;
+import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -38,6 +40,7 @@ public final class Reconciliation {
   private final CommandDispatcher dispatcher;
   private final boolean apply;
   private final Shard shard;
+  private final List<LaterSale> group;
   private final PendingResales resales;
   private final BatchPlanner planner;
   private final Set<String> decided = new HashSet<>();
@@ -54,6 +57,7 @@ public final class Reconciliation {
       List<LaterSale> pending) {
     this.dispatcher = dispatcher;
     this.apply = apply;
+    this.group = pending;
     this.shard = findShard(shardRouter, pending);
     // A discard resells nothing.
     this.resales = new PendingResales(shard, apply ? pending : List.of(), this::isDecided);
@@ -98,6 +102,29 @@ public final class Reconciliation {
     }
     conflicts.keySet().removeAll(decided);
     return conflicts;
+  }
+
+  /**
+   * Frees what is still withheld or blocked for sales that are no longer pending. Another node may
+   * have decided a sale while this one kept places for it.
+   */
+  public void releaseLeftovers(Set<String> pendingKeys) throws InterruptedException {
+    List<LaterSale> settled =
+        group.stream().filter(sale -> !pendingKeys.contains(sale.key())).toList();
+    for (List<LaterSale> batch : settled.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      List<RestoredBooking> withheld =
+          shard.read(
+              view ->
+                  batch.stream()
+                      .flatMap(sale -> WithheldSeats.release(view, sale).stream())
+                      .toList());
+      List<Command> commands =
+          new ArrayList<>(shard.read(view -> WithheldSeats.unblock(view, batch)));
+      if (!withheld.isEmpty()) {
+        commands.add(new RestoreBookings(withheld.getFirst().event(), List.of(), withheld));
+      }
+      var _ = submit(batch.getFirst().series(), commands);
+    }
   }
 
   private boolean isDecided(LaterSale sale) {

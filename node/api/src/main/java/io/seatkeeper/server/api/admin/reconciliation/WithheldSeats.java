@@ -13,6 +13,7 @@ import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the places of pending later sales off sale. Seats are blocked, even those that another sale
- * still has. Standing places are booked under a reference of their own, as far as there is room.
+ * still has. Standing places are booked under a reference of their own, as far as there is room;
+ * otherwise their area is blocked.
  */
 public final class WithheldSeats {
   private WithheldSeats() {}
@@ -81,27 +83,23 @@ public final class WithheldSeats {
         .toList();
   }
 
-  /**
-   * Blocks the seats that a sale needs, unless they are blocked for another reason. Also blocks an
-   * area whose last places are returned ones, which a booking would resell.
-   */
+  /** Blocks the seats and areas in which a sale lacks places, unless they are blocked already. */
   public static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
     return blockCommandsByEvent(
         sale.places().stream()
             .filter(place -> missingQuantity(shard, sale, place) > 0)
-            .filter(place -> !isArea(shard, place) || freeQuantity(shard, place) > 0)
             .filter(place -> isBlockedFor(shard, place, "")),
         sale.blockReason());
   }
 
-  /** Blocks an area for a sale, unless it is blocked for something other than the given sales. */
-  static List<UpdateObjects> takeOverBlock(
-      ShardView shard, LaterSale sale, LaterPlace area, List<LaterSale> from) {
-    boolean available =
-        isBlockedFor(shard, area, "")
-            || from.stream().anyMatch(other -> isBlockedFor(shard, area, other.blockReason()));
-    return available
-        ? blockCommands(area.event(), List.of(area.object()), sale.blockReason())
+  /** Replaces an area's block, unless staff have made it; an empty reason ends it. */
+  static List<UpdateObjects> replaceBlock(ShardView shard, PlaceKey area, String reason) {
+    EventView event = Objects.requireNonNull(shard.event(area.event()));
+    String current = event.blockReason(area.object());
+    boolean replaceable =
+        !event.deleted() && (current.isEmpty() || LaterSale.isBlockReason(current));
+    return replaceable && !current.equals(reason)
+        ? blockCommands(area.event(), List.of(area.object()), reason)
         : List.of();
   }
 

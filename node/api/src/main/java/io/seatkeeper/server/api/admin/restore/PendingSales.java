@@ -29,6 +29,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -45,6 +47,9 @@ final class PendingSales {
   private final OrderService orders;
   private final NotificationService notifications;
   private final AbandonedMails abandonedMails;
+
+  /** Concurrent decisions would withhold the same free places, and refuse each other. */
+  private final Lock deciding = new ReentrantLock(true);
 
   PendingSales(
       ShardRouter shards,
@@ -66,6 +71,16 @@ final class PendingSales {
 
   ReconciliationResult applyOrDiscard(String workspace, ReconciliationRequest request)
       throws InterruptedException {
+    deciding.lockInterruptibly();
+    try {
+      return decide(workspace, request);
+    } finally {
+      deciding.unlock();
+    }
+  }
+
+  private ReconciliationResult decide(String workspace, ReconciliationRequest request)
+      throws InterruptedException {
     if (restores.latest() != null) {
       CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
     }
@@ -83,13 +98,16 @@ final class PendingSales {
                 && (references == null || references.contains(sale.reference()));
     List<LaterSale> decided = new ArrayList<>();
     List<SaleConflict> conflicts = new ArrayList<>();
+    List<Reconciliation> reconciliations = new ArrayList<>();
     for (List<LaterSale> group :
         store.listPending(workspace).collect(Collectors.groupingBy(LaterSale::group)).values()) {
       List<LaterSale> chosen = group.stream().filter(wanted).toList();
-      Map<String, String> reasons =
-          chosen.isEmpty()
-              ? Map.of()
-              : new Reconciliation(shards, dispatcher, apply, group).applyOrDiscard(chosen);
+      if (chosen.isEmpty()) {
+        continue;
+      }
+      Reconciliation reconciliation = new Reconciliation(shards, dispatcher, apply, group);
+      reconciliations.add(reconciliation);
+      Map<String, String> reasons = reconciliation.applyOrDiscard(chosen);
       for (LaterSale sale : chosen) {
         String reason = reasons.get(sale.key());
         if (reason == null) {
@@ -100,8 +118,12 @@ final class PendingSales {
       }
     }
     recordDecisions(workspace, decided, apply);
-    return new ReconciliationResult(
-        decided.size(), store.listPending(workspace).count(), conflicts);
+    Set<String> pending =
+        store.listPending(workspace).map(LaterSale::key).collect(Collectors.toSet());
+    for (Reconciliation reconciliation : reconciliations) {
+      reconciliation.releaseLeftovers(pending);
+    }
+    return new ReconciliationResult(decided.size(), pending.size(), conflicts);
   }
 
   /** Returns the references both as typed and normalised. */

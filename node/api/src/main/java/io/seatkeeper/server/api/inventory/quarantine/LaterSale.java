@@ -51,6 +51,7 @@ public record LaterSale(
   /** Stands for the key in the audit records of a restore. No key's name has a colon. */
   public static final String BY_RESTORE = "restore:";
 
+  private static final String BLOCKED = "Sold after the restore point: ";
   private static final String WITHHELD = "withheld:";
 
   /**
@@ -169,9 +170,14 @@ public record LaterSale(
     return reference.startsWith(WITHHELD);
   }
 
+  /** Whether a block was made for some pending sale. */
+  public static boolean isBlockReason(String reason) {
+    return reason.startsWith(BLOCKED);
+  }
+
   /** The reason with which its seats are blocked while it is pending. */
   public String blockReason() {
-    return "Sold after the restore point: " + reference;
+    return BLOCKED + reference;
   }
 
   /**

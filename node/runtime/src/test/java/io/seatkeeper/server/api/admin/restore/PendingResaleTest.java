@@ -106,6 +106,20 @@ class PendingResaleTest {
   }
 
   @Test
+  void shouldIgnoreTheOfferOfAnOrderThatWasCancelled() throws Exception {
+    resale = TestResale.open(scene.server, "hall", 1);
+    scene.markRestorePoint();
+    seller = resale.sell("seller@example.org", "A-1");
+    succeeded(resale.offerReturn(seller));
+    succeeded(resale.shop().step(seller, "cancellation", "{}"));
+    Opened buyer = authorise("A-1");
+    restore();
+
+    assertThat(scene.decide("apply", buyer).number("decided")).isEqualTo(1);
+    assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
   void shouldRefuseAReturnUntilTheOrdersLaterSaleIsDecided() throws Exception {
     promoteWithSellerPending();
 

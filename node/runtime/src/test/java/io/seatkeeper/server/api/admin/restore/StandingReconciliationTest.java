@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -143,6 +145,42 @@ class StandingReconciliationTest {
   }
 
   @Test
+  void shouldKeepTheNewPlacesOfAFullAreaForItsLaterSales() throws Exception {
+    pay(order(3));
+    scene.markRestorePoint();
+    raiseCapacity(6);
+    Opened first = sell();
+    sell();
+    restore();
+    promote();
+    raiseCapacity(6);
+
+    assertThat(hold(scene.server.token(), 1).status()).isEqualTo(409);
+    assertThat(scene.decide("apply", first).number("decided")).isEqualTo(1);
+    assertThat(hold(scene.server.token(), 2).status()).as("one is withheld").isEqualTo(409);
+    succeeded(hold(scene.server.token(), 1));
+    assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldLeaveNothingBehindWhenSalesAreDiscardedConcurrently() throws Exception {
+    pay(order(3));
+    scene.markRestorePoint();
+    raiseCapacity(15);
+    List<Opened> buyers = Stream.generate(this::sell).limit(12).toList();
+    restore();
+    promote();
+    raiseCapacity(5);
+
+    try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      buyers.forEach(buyer -> callers.execute(() -> scene.decide("discard", buyer)));
+    }
+
+    assertThat(scene.get("/v1/restore").number("pending")).isZero();
+    succeeded(hold(scene.server.token(), 2));
+  }
+
+  @Test
   void shouldApplyResalesWhileOneInAnotherEventHasNoRoom() throws Exception {
     TestResale other = TestResale.openStanding(scene.server, "run.other", 4);
     List<Opened> sellers =
@@ -174,6 +212,12 @@ class StandingReconciliationTest {
 
   private void promote() {
     scene.send("POST", "/v1/restore/promotion", "{}");
+  }
+
+  private void raiseCapacity(int capacity) {
+    JsonObject floor = JsonObject.of("label", "Floor", "capacity", capacity);
+    scene.send(
+        "PUT", resale.shop().path("/capacities"), JsonObject.of("areas", List.of(floor)).encode());
   }
 
   private void allocateToClub(int capacity) {
