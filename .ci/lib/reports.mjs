@@ -1,17 +1,21 @@
 // @ts-check
 // Reads the XML reports that Surefire and Failsafe write for each test class.
-import { existsSync, readFileSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, statSync, utimesSync } from 'node:fs';
 import { modules } from './sources.mjs';
 
 /** @typedef {{ className: string, start: number, end: number, passed: number, failed: number, skipped: number }} Report */
 
+/** Dates the existing reports back to 1970. A start time would not do: file times lag the clock by milliseconds. */
+export function expireReports() {
+  reportFiles(/./).forEach((file) => utimesSync(file, 0, 0));
+}
+
 /**
- * The reports written since a time. All times are in milliseconds.
- * @param {number} since
+ * The reports written since `expireReports`. All times are in milliseconds.
  * @returns {Report[]}
  */
-export function readReports(since) {
-  return reportFiles(/^TEST-.*\.xml$/, since).map((file) => {
+export function readReports() {
+  return reportFiles(/^TEST-.*\.xml$/).map((file) => {
     const xml = readFileSync(file, 'utf8').replace(/<!\[CDATA\[.*?\]\]>/gs, '');
     const [, className, seconds] = /<testsuite [^>]*? name="([^"]*)" time="([\d.]*)/.exec(xml) ?? [];
     const tests = xml.split('<testcase ').slice(1);
@@ -22,20 +26,16 @@ export function readReports(since) {
   });
 }
 
-/** @param {number} since */
-export function missedSpeedTargets(since) {
-  return reportFiles(/-output\.txt$/, since).flatMap((file) => readFileSync(file, 'utf8').match(/^Speed target missed.*/gm) ?? []);
+export function missedSpeedTargets() {
+  return reportFiles(/-output\.txt$/).flatMap((file) => readFileSync(file, 'utf8').match(/^Speed target missed.*/gm) ?? []);
 }
 
-/**
- * @param {RegExp} pattern
- * @param {number} since
- */
-function reportFiles(pattern, since) {
+/** @param {RegExp} pattern */
+function reportFiles(pattern) {
   return modules().flatMap((module) => [`${module}/target/surefire-reports`, `${module}/target/failsafe-reports`])
     .filter((folder) => existsSync(folder))
     .flatMap((folder) => readdirSync(folder).filter((name) => pattern.test(name)).map((name) => `${folder}/${name}`))
-    .filter((file) => statSync(file).mtimeMs >= since);
+    .filter((file) => statSync(file).mtimeMs > 0);
 }
 
 /**

@@ -7,7 +7,7 @@ import { constants } from 'node:os';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
 import { UsageError } from './record.mjs';
-import { missedSpeedTargets, readReports, shareTime } from './reports.mjs';
+import { expireReports, missedSpeedTargets, readReports, shareTime } from './reports.mjs';
 import { modules } from './sources.mjs';
 
 /**
@@ -47,6 +47,7 @@ export class Runner {
    * @returns {Promise<Outcome>}
    */
   async command(words, seed, folder = '.') {
+    expireReports();
     const start = Date.now();
     const env = { ...process.env, SEATKEEPER_FIRST_SEED: String(seed) };
     const child = spawn('sh', ['-c', 'exec "$@" 2>&1', 'sh', ...words], { cwd: folder, env, detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
@@ -64,13 +65,13 @@ export class Runner {
     const [status] = await once(child, 'close');
     this.#child = undefined;
 
-    const reports = readReports(start);
+    const reports = readReports();
     for (const report of reports) {
       this.#totals.passed += report.passed;
       this.#totals.failed += report.failed;
       this.#totals.skipped += report.skipped;
     }
-    missedSpeedTargets(start).forEach((line) => console.log(line));
+    missedSpeedTargets().forEach((line) => console.log(line));
     const ok = status === 0 && !errors && reports.every(({ failed }) => failed === 0);
     return { ok, seconds: (Date.now() - start) / 1000, reports };
   }
