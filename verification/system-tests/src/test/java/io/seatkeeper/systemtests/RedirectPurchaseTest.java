@@ -180,7 +180,7 @@ class RedirectPurchaseTest {
     buyer.open(server.url("/e/ball")).click("#best");
     buyer.click("#checkout");
 
-    assertThat(buyer.find(".ways").innerText()).contains("iDEAL").doesNotContain("Klarna");
+    assertThat(buyer.find(".pay .ways").innerText()).contains("iDEAL").doesNotContain("Klarna");
   }
 
   @Test
