@@ -174,7 +174,9 @@ final class RestoreBookingsTest {
 
   @Test
   void shouldRefuseAllocationsAtAnOldFeatureVersion() {
-    assertThat(apply(restoreInClub(1))).isInstanceOf(Refused.class);
+    String needed = Integer.toString(VersionedFeature.RESTORED_ALLOCATIONS.sinceVersion());
+
+    assertThat(apply(restoreInClub(1))).isEqualTo(new Refused(Rejection.BEHAVIOUR_TOO_OLD, needed));
     assertThat(restored.shard.view(event).areaBooked(EngineFixture.AREA)).isZero();
   }
 

@@ -106,6 +106,17 @@ public record TestResale(TestShop shop) {
     return order;
   }
 
+  /** Books the order's places, and leaves its payment to be captured. */
+  public Opened authorise(Opened order) {
+    succeeded(shop.step(order, "confirmation", authorisationOf(order)));
+    return order;
+  }
+
+  /** The body that authorises or captures the order's payment. */
+  public static String authorisationOf(Opened order) {
+    return JsonObject.of("payment", "auth-" + order.order()).encode();
+  }
+
   /** The shop adds a fan whose address it has confirmed. */
   public Link join(String mail, int quantity) {
     String body = JsonObject.of("mail", mail, "quantity", quantity).encode();

@@ -222,17 +222,11 @@ class PendingResaleTest {
   }
 
   private Opened authorise(String... seats) {
-    Opened order = resale.shop().order(seats);
-    succeeded(resale.shop().step(order, "confirmation", paymentOf(order)));
-    return order;
+    return resale.authorise(resale.shop().order(seats));
   }
 
   private void capture(Opened order) {
-    succeeded(resale.shop().step(order, "payments", paymentOf(order)));
-  }
-
-  private static String paymentOf(Opened order) {
-    return "{\"payment\":\"auth-" + order.order() + "\"}";
+    succeeded(resale.shop().step(order, "payments", TestResale.authorisationOf(order)));
   }
 
   private void reducePrice() {

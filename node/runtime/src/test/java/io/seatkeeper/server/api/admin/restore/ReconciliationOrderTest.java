@@ -85,7 +85,7 @@ class ReconciliationOrderTest {
       }
       Opened order = orders.get(random.nextInt(orders.size()));
       switch (random.nextInt(seed % 4 < 2 ? 8 : 10)) {
-        case 0, 1 -> change(order, "payments", paymentOf(order));
+        case 0, 1 -> change(order, "payments", TestResale.authorisationOf(order));
         case 2 -> change(order, "voiding", "{}");
         case 3 -> change(order, "corrections", "{\"corrections\":0,\"allowance\":100}");
         case 4 -> change(order, random.nextInt(4) == 0 ? "cancellation" : "refund", "{}");
@@ -117,7 +117,7 @@ class ReconciliationOrderTest {
   private void confirm(Opened order, String places) {
     orders.add(order);
     log.add(order.order() + " orders " + places);
-    change(order, "confirmation", paymentOf(order));
+    change(order, "confirmation", TestResale.authorisationOf(order));
   }
 
   private void joinWaitingList() {
@@ -136,10 +136,6 @@ class ReconciliationOrderTest {
             .contains(resale.entry(fans.getFirst()).getString("status"))) {
       confirm(resale.claim(fans.removeFirst()), "from the waiting list");
     }
-  }
-
-  private static String paymentOf(Opened order) {
-    return JsonObject.of("payment", "auth-" + order.order()).encode();
   }
 
   private void change(Opened order, String step, String body) {

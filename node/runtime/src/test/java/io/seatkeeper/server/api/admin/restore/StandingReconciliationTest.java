@@ -3,16 +3,25 @@ package io.seatkeeper.server.api.admin.restore;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.admin.reconciliation.Reconciliation;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -115,7 +124,7 @@ class StandingReconciliationTest {
   void shouldKeepAFreedPlaceFromTheWaitingListWhileALaterSaleNeedsIt() throws Exception {
     pay(order(2));
     succeeded(resale.offerReturn(sell()));
-    Opened voided = authorise(order(1));
+    Opened voided = resale.authorise(order(1));
     Link fan = resale.join("fan@example.org", 1);
     Link next = resale.join("next@example.org", 1);
     scene.markRestorePoint();
@@ -181,6 +190,36 @@ class StandingReconciliationTest {
   }
 
   @Test
+  void shouldFreeThePlacesKeptForASaleThatAnotherNodeHasDecided() throws Exception {
+    pay(order(3));
+    scene.markRestorePoint();
+    raiseCapacity(5);
+    Opened elsewhere = sell();
+    sell();
+    restore();
+    promote();
+    raiseCapacity(5);
+    ShardRouter shards = scene.server.router();
+    List<LaterSale> stale =
+        new Restores(shards.catalogue()).laterSales().listPending(ServerConfig.WORKSPACE).toList();
+    scene.decide("discard", elsewhere);
+
+    try (EventDirectory events = new EventDirectory(shards, _ -> true);
+        MetricRegistry metrics = new MetricRegistry(scene.server.time())) {
+      CommandDispatcher dispatcher = new CommandDispatcher(events, metrics, scene.server.time());
+      Reconciliation here = new Reconciliation(shards, dispatcher, false, stale);
+      List<LaterSale> chosen =
+          stale.stream().filter(sale -> !sale.reference().equals(elsewhere.order())).toList();
+      assertThat(here.applyOrDiscard(chosen)).isEmpty();
+      assertThat(hold(scene.server.token(), 2).status()).as("one is withheld").isEqualTo(409);
+
+      here.releaseLeftovers(Set.of());
+    }
+
+    succeeded(hold(scene.server.token(), 2));
+  }
+
+  @Test
   void shouldApplyResalesWhileOneInAnotherEventHasNoRoom() throws Exception {
     TestResale other = TestResale.openStanding(scene.server, "run.other", 4);
     List<Opened> sellers =
@@ -191,12 +230,11 @@ class StandingReconciliationTest {
     scene.markRestorePoint();
     for (Opened each : sellers) {
       succeeded(other.offerReturn(each));
-      Opened buyer = other.shop().order("Floor");
-      succeeded(other.shop().step(buyer, "confirmation", paymentOf(buyer)));
+      other.authorise(other.shop().order("Floor"));
     }
     succeeded(resale.offerReturn(seller));
     succeeded(resale.shop().step(cancelled, "cancellation", "{}"));
-    authorise(order(2));
+    resale.authorise(order(2));
     restore();
     promote();
     succeeded(
@@ -266,14 +304,5 @@ class StandingReconciliationTest {
 
   private Opened pay(Opened order) {
     return resale.pay(order, "buyer@example.org");
-  }
-
-  private Opened authorise(Opened order) {
-    succeeded(resale.shop().step(order, "confirmation", paymentOf(order)));
-    return order;
-  }
-
-  private static String paymentOf(Opened order) {
-    return JsonObject.of("payment", "auth-" + order.order()).encode();
   }
 }
