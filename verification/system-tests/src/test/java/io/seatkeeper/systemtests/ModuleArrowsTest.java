@@ -115,6 +115,7 @@ class ModuleArrowsTest {
           "admin.health",
           "admin.lists",
           "admin.imports",
+          "admin.reconciliation",
           "admin.events",
           "admin.overview",
           "admin.runs",
@@ -126,7 +127,6 @@ class ModuleArrowsTest {
           "admin.access",
           "admin.idempotency",
           "admin.kinds",
-          "admin.reconciliation",
           "admin.restore",
           "admin.openapi");
 

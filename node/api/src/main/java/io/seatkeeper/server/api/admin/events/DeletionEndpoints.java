@@ -22,6 +22,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.events.DeletionBodies.DeletedEvent;
 import io.seatkeeper.server.api.admin.events.DeletionBodies.DeletedEvents;
 import io.seatkeeper.server.api.admin.events.DeletionBodies.Deletion;
+import io.seatkeeper.server.api.admin.reconciliation.PendingSaleBlocks;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -60,6 +61,7 @@ public final class DeletionEndpoints {
   private final CommandDispatcher dispatcher;
   private final EventDetailsStore eventDetails;
   private final DeletedEventDocuments documents;
+  private final PendingSaleBlocks blocks;
   private final EventDeleter deleter;
 
   public DeletionEndpoints(
@@ -68,12 +70,14 @@ public final class DeletionEndpoints {
       CommandDispatcher dispatcher,
       EventDetailsStore eventDetails,
       DeletedEventDocuments documents,
+      PendingSaleBlocks blocks,
       TimeSource time) {
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
     this.eventDetails = eventDetails;
     this.documents = documents;
+    this.blocks = blocks;
     this.time = time;
     this.deleter = new EventDeleter(dispatcher);
   }
@@ -216,11 +220,13 @@ public final class DeletionEndpoints {
               throw Problems.eventUnknown(exchange.param("event")).toException();
             }
             documents.restore(back);
+            blocks.afterUndelete(back);
             return CommandDispatcher.withCausalToken(
                 ApiResponse.empty(204), back.shard().status().token());
           }
           Reply reply = submit(event, new BringEventBack(event.number()));
           documents.restore(event);
+          blocks.afterUndelete(event);
           return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
         });
   }

@@ -26,6 +26,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
@@ -134,7 +135,8 @@ public final class EventCopier {
       List<ObjectUpdate> updates = new ArrayList<>();
       for (int object = 0; object < event.venue().objectCount(); object++) {
         Boolean forSale = event.forSale(object) ? null : Boolean.FALSE;
-        String reason = event.blockReason(object).isEmpty() ? null : event.blockReason(object);
+        String block = event.blockReason(object);
+        String reason = block.isEmpty() || LaterSale.isBlockReason(block) ? null : block;
         String channel = event.channel(object).isEmpty() ? null : event.channel(object);
         List<ChannelCapacity> parts =
             event.venue().areaOf(object) < 0 ? null : channelCapacities(event.allotments(object));

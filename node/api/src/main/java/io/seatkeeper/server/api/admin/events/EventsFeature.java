@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.events;
 
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.admin.cells.HomeAssigner;
+import io.seatkeeper.server.api.admin.reconciliation.PendingSaleBlocks;
 import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -77,9 +78,11 @@ public final class EventsFeature extends ApiFeature {
     addRoutes(endpoints.routes());
     index = new EventIndex(shards, context.readModel(), eventDetails);
     addRoutes(new EventListEndpoints(index, endpoints, context.time()).routes());
+    PendingSaleBlocks blocks =
+        new PendingSaleBlocks(shards.catalogue(), context.restores(), dispatcher);
     addRoutes(
         new DeletionEndpoints(
-                shards, events, dispatcher, eventDetails, deletedDocuments, context.time())
+                shards, events, dispatcher, eventDetails, deletedDocuments, blocks, context.time())
             .routes());
     addRoutes(new SaleEndpoints(events, dispatcher, saleBodies).routes());
     copier =

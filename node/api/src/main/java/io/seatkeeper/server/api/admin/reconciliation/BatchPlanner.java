@@ -56,7 +56,7 @@ final class BatchPlanner {
         if (shard.read(
             view ->
                 WithheldSeats.isArea(view, place)
-                    && WithheldSeats.missingQuantity(view, sale, place) > 0)) {
+                    && WithheldSeats.lacksPlaces(view, sale, place))) {
           shortages
               .computeIfAbsent(PlaceKey.of(place), _ -> new ArrayDeque<>())
               .add(new Shortage(sale, place));

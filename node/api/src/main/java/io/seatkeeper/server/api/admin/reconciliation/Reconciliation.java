@@ -66,9 +66,14 @@ public final class Reconciliation {
 
   private static Shard findShard(ShardRouter shards, List<LaterSale> sales) {
     return sales.stream()
-        .flatMap(sale -> Stream.ofNullable(shards.shardWithEvent(sale.event())))
+        .flatMap(Reconciliation::eventsOf)
+        .flatMap(event -> Stream.ofNullable(shards.shardWithEvent(event)))
         .findFirst()
         .orElse(shards.eventShards().getFirst());
+  }
+
+  private static Stream<Integer> eventsOf(LaterSale sale) {
+    return Stream.concat(Stream.of(sale.event()), sale.places().stream().map(LaterPlace::event));
   }
 
   /** Decides the sales, and returns the reasons for those that stay pending, by their keys. */
@@ -106,9 +111,11 @@ public final class Reconciliation {
 
   /**
    * Frees what is still withheld or blocked for sales that are no longer pending. Another node may
-   * have decided a sale while this one kept places for it.
+   * have decided a sale while this one kept places for it, or its first event may be gone.
    */
   public void releaseLeftovers(Set<String> pendingKeys) throws InterruptedException {
+    List<LaterSale> pending =
+        group.stream().filter(sale -> pendingKeys.contains(sale.key())).toList();
     List<LaterSale> settled =
         group.stream().filter(sale -> !pendingKeys.contains(sale.key())).toList();
     for (List<LaterSale> batch : settled.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
@@ -118,12 +125,16 @@ public final class Reconciliation {
                   batch.stream()
                       .flatMap(sale -> WithheldSeats.release(view, sale).stream())
                       .toList());
-      List<Command> commands =
-          new ArrayList<>(shard.read(view -> WithheldSeats.unblock(view, batch)));
       if (!withheld.isEmpty()) {
-        commands.add(new RestoreBookings(withheld.getFirst().event(), List.of(), withheld));
+        Command release = new RestoreBookings(withheld.getFirst().event(), List.of(), withheld);
+        var _ = submit(batch.getFirst().series(), List.of(release));
       }
-      var _ = submit(batch.getFirst().series(), commands);
+    }
+    for (int event : settled.stream().flatMap(Reconciliation::eventsOf).distinct().toList()) {
+      var _ =
+          submit(
+              settled.getFirst().series(),
+              shard.read(view -> PendingSaleBlocks.handOver(view, event, pending)));
     }
   }
 

@@ -55,6 +55,16 @@ public final class WithheldSeats {
         - bookedQuantity(shard, place, sale.withheldReference());
   }
 
+  /**
+   * Whether a sale waits for places that it has gained since the restore point. Those that it had
+   * before are missing only if it has been changed since the restore, and are not kept for it.
+   */
+  static boolean lacksPlaces(ShardView shard, LaterSale sale, LaterPlace place) {
+    return place.after() > place.before()
+        && eventOf(shard, place) != null
+        && missingQuantity(shard, sale, place) > 0;
+  }
+
   public static int freeQuantity(ShardView shard, LaterPlace place) {
     EventView event = eventOf(shard, place);
     int object = place.object();
@@ -87,7 +97,7 @@ public final class WithheldSeats {
   public static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
     return blockCommandsByEvent(
         sale.places().stream()
-            .filter(place -> missingQuantity(shard, sale, place) > 0)
+            .filter(place -> lacksPlaces(shard, sale, place))
             .filter(place -> isBlockedFor(shard, place, "")),
         sale.blockReason());
   }
@@ -96,11 +106,14 @@ public final class WithheldSeats {
   static List<UpdateObjects> replaceBlock(ShardView shard, PlaceKey area, String reason) {
     EventView event = Objects.requireNonNull(shard.event(area.event()));
     String current = event.blockReason(area.object());
-    boolean replaceable =
-        !event.deleted() && (current.isEmpty() || LaterSale.isBlockReason(current));
-    return replaceable && !current.equals(reason)
+    return !event.deleted() && isReplaceable(current) && !current.equals(reason)
         ? blockCommands(area.event(), List.of(area.object()), reason)
         : List.of();
+  }
+
+  /** False for the reason of a block that staff have made. */
+  static boolean isReplaceable(String reason) {
+    return reason.isEmpty() || LaterSale.isBlockReason(reason);
   }
 
   /** Ends the blocks that were made for these sales. */
@@ -132,10 +145,18 @@ public final class WithheldSeats {
 
   /** The commands that block objects; with an empty reason, that unblock them. */
   public static List<UpdateObjects> blockCommands(int event, List<Integer> objects, String reason) {
-    return objects.stream()
-        .map(object -> new ObjectUpdate(object, null, reason, null, null, null))
+    return updateCommands(
+        event, objects.stream().map(object -> blockUpdate(object, reason)).toList());
+  }
+
+  static ObjectUpdate blockUpdate(int object, String reason) {
+    return new ObjectUpdate(object, null, reason, null, null, null);
+  }
+
+  static List<UpdateObjects> updateCommands(int event, List<ObjectUpdate> updates) {
+    return updates.stream()
         .gather(Gatherers.windowFixed(Limits.OBJECTS_PER_COMMAND))
-        .map(updates -> new UpdateObjects(event, updates))
+        .map(some -> new UpdateObjects(event, some))
         .toList();
   }
 

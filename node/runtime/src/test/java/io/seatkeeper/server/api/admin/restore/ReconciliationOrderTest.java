@@ -66,14 +66,44 @@ class ReconciliationOrderTest {
 
     List<Opened> shuffled = new ArrayList<>(orders);
     Collections.shuffle(shuffled, random);
-    shuffled.forEach(
-        order -> log.add("apply " + order.order() + scene.decide("apply", order).body()));
+    int half = shuffled.size() / 2;
+    shuffled.subList(0, half).forEach(this::apply);
+    scene.send("POST", "/v1/restore/promotion", "{}");
+    copyEvent();
+    shuffled.subList(half, shuffled.size()).forEach(this::apply);
     Response rest = scene.decide("apply");
 
     String context = "seed " + seed + "\n" + String.join("\n", log);
     assertThat(rest.list("conflicts")).as(context).isEmpty();
     assertThat(describeOrders()).as(context).containsExactlyElementsOf(expected);
     assertThat(listSeatOwners()).as(context).containsExactlyElementsOf(owners);
+    assertThat(listBlocks()).as(context).isEmpty();
+  }
+
+  private void apply(Opened order) {
+    log.add("apply " + order.order() + scene.decide("apply", order).body());
+  }
+
+  private void copyEvent() {
+    scene.send(
+        "POST",
+        resale.shop().path("/copies"),
+        "{\"dates\":[{\"startsAt\":\"2099-03-06T19:30:00Z\"}]}");
+  }
+
+  private List<String> listBlocks() {
+    return scene
+        .server
+        .shard()
+        .read(
+            view ->
+                view.events().stream()
+                    .flatMap(
+                        event ->
+                            IntStream.range(0, event.venue().objectCount())
+                                .mapToObj(event::blockReason))
+                    .filter(reason -> !reason.isEmpty())
+                    .toList());
   }
 
   /** Most steps do not fit the order that they pick, and are refused. */

@@ -1,0 +1,102 @@
+package io.seatkeeper.server.api.admin.reconciliation;
+
+import io.seatkeeper.core.command.Command.UpdateObjects;
+import io.seatkeeper.core.command.ObjectUpdate;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Corrects the blocks of an event that has missed decisions on its later sales. */
+public final class PendingSaleBlocks {
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  private final Shard catalogue;
+  private final Restores restores;
+  private final CommandDispatcher dispatcher;
+
+  public PendingSaleBlocks(Shard catalogue, Restores restores, CommandDispatcher dispatcher) {
+    this.catalogue = catalogue;
+    this.restores = restores;
+    this.dispatcher = dispatcher;
+  }
+
+  /** A deleted event can be neither blocked nor unblocked, so both are done now. Idempotent. */
+  public void afterUndelete(EventMetadata event) throws InterruptedException {
+    if (restores.latest() != null) {
+      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
+    }
+    List<LaterSale> pending =
+        restores
+            .laterSales()
+            .listPending(event.workspace())
+            .filter(sale -> sale.group().equals(event.group()))
+            .toList();
+    List<UpdateObjects> commands =
+        event
+            .shard()
+            .read(view -> reassign(view, event.number(), pending, WithheldSeats::isReplaceable));
+    for (UpdateObjects command : commands) {
+      var _ = dispatcher.submit(event, Request.unkeyed(command));
+    }
+  }
+
+  /**
+   * Passes each block of a decided sale to a pending one that lacks places there, or ends it. What
+   * staff have unblocked stays so.
+   *
+   * @param pending all of the event's placement group
+   */
+  static List<UpdateObjects> handOver(ShardView shard, int event, List<LaterSale> pending) {
+    return reassign(shard, event, pending, LaterSale::isBlockReason);
+  }
+
+  private static List<UpdateObjects> reassign(
+      ShardView shard, int number, List<LaterSale> pending, Predicate<String> replaceable) {
+    EventView event = shard.event(number);
+    if (event == null || event.deleted()) {
+      return List.of();
+    }
+    Set<String> valid = pending.stream().map(LaterSale::blockReason).collect(Collectors.toSet());
+    Map<Integer, String> needed = neededBlocks(shard, number, pending);
+    List<ObjectUpdate> updates = new ArrayList<>();
+    for (int object = 0; object < event.venue().objectCount(); object++) {
+      String current = event.blockReason(object);
+      String reason = needed.getOrDefault(object, "");
+      if (!reason.equals(current)
+          && replaceable.test(current)
+          && !valid.contains(current)
+          && !event.venue().object(object).isRemoved()) {
+        updates.add(WithheldSeats.blockUpdate(object, reason));
+      }
+    }
+    return WithheldSeats.updateCommands(number, updates);
+  }
+
+  /** By object, the block reason of the first sale that lacks places there. */
+  private static Map<Integer, String> neededBlocks(
+      ShardView shard, int event, List<LaterSale> pending) {
+    Map<Integer, String> reasons = new HashMap<>();
+    for (LaterSale sale : pending) {
+      for (LaterPlace place : sale.places()) {
+        if (place.event() == event && WithheldSeats.lacksPlaces(shard, sale, place)) {
+          reasons.putIfAbsent(place.object(), sale.blockReason());
+        }
+      }
+    }
+    return reasons;
+  }
+}
