@@ -56,7 +56,7 @@ final class BatchPlanner {
         if (shard.read(
             view ->
                 WithheldSeats.isArea(view, place)
-                    && WithheldSeats.lacksPlaces(view, sale, place))) {
+                    && WithheldSeats.shortfall(view, sale, place) > 0)) {
           shortages
               .computeIfAbsent(PlaceKey.of(place), _ -> new ArrayDeque<>())
               .add(new Shortage(sale, place));
@@ -131,7 +131,7 @@ final class BatchPlanner {
         break;
       }
       Shortage each = all.next();
-      int missing = WithheldSeats.missingQuantity(view, each.sale, each.place);
+      int missing = WithheldSeats.shortfall(view, each.sale, each.place);
       if (missing <= 0 || isDecided.test(each.sale)) {
         all.remove();
       } else if (!batch.contains(each.sale.reference())) {

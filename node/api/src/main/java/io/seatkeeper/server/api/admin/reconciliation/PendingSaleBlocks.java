@@ -45,11 +45,11 @@ public final class PendingSaleBlocks {
             .listPending(event.workspace())
             .filter(sale -> sale.group().equals(event.group()))
             .toList();
-    List<UpdateObjects> commands =
-        event
-            .shard()
-            .read(view -> reassign(view, event.number(), pending, WithheldSeats::isReplaceable));
-    for (UpdateObjects command : commands) {
+    Set<String> valid = reasonsOf(pending);
+    Predicate<String> stale =
+        reason -> WithheldSeats.isReplaceable(reason) && !valid.contains(reason);
+    for (UpdateObjects command :
+        event.shard().read(view -> reassign(view, event.number(), pending, stale))) {
       var _ = dispatcher.submit(event, Request.unkeyed(command));
     }
   }
@@ -60,25 +60,28 @@ public final class PendingSaleBlocks {
    *
    * @param pending all of the event's placement group
    */
-  static List<UpdateObjects> handOver(ShardView shard, int event, List<LaterSale> pending) {
-    return reassign(shard, event, pending, LaterSale::isBlockReason);
+  static List<UpdateObjects> handOver(
+      ShardView shard, int event, List<LaterSale> decided, List<LaterSale> pending) {
+    return reassign(shard, event, pending, reasonsOf(decided)::contains);
+  }
+
+  private static Set<String> reasonsOf(List<LaterSale> sales) {
+    return sales.stream().map(LaterSale::blockReason).collect(Collectors.toSet());
   }
 
   private static List<UpdateObjects> reassign(
-      ShardView shard, int number, List<LaterSale> pending, Predicate<String> replaceable) {
+      ShardView shard, int number, List<LaterSale> pending, Predicate<String> stale) {
     EventView event = shard.event(number);
     if (event == null || event.deleted()) {
       return List.of();
     }
-    Set<String> valid = pending.stream().map(LaterSale::blockReason).collect(Collectors.toSet());
     Map<Integer, String> needed = neededBlocks(shard, number, pending);
     List<ObjectUpdate> updates = new ArrayList<>();
     for (int object = 0; object < event.venue().objectCount(); object++) {
       String current = event.blockReason(object);
       String reason = needed.getOrDefault(object, "");
       if (!reason.equals(current)
-          && replaceable.test(current)
-          && !valid.contains(current)
+          && stale.test(current)
           && !event.venue().object(object).isRemoved()) {
         updates.add(WithheldSeats.blockUpdate(object, reason));
       }
@@ -92,7 +95,7 @@ public final class PendingSaleBlocks {
     Map<Integer, String> reasons = new HashMap<>();
     for (LaterSale sale : pending) {
       for (LaterPlace place : sale.places()) {
-        if (place.event() == event && WithheldSeats.lacksPlaces(shard, sale, place)) {
+        if (place.event() == event && WithheldSeats.shortfall(shard, sale, place) > 0) {
           reasons.putIfAbsent(place.object(), sale.blockReason());
         }
       }

@@ -134,7 +134,7 @@ public final class Reconciliation {
       var _ =
           submit(
               settled.getFirst().series(),
-              shard.read(view -> PendingSaleBlocks.handOver(view, event, pending)));
+              shard.read(view -> PendingSaleBlocks.handOver(view, event, settled, pending)));
     }
   }
 

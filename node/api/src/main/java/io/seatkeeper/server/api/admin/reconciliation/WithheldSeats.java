@@ -56,13 +56,14 @@ public final class WithheldSeats {
   }
 
   /**
-   * Whether a sale waits for places that it has gained since the restore point. Those that it had
-   * before are missing only if it has been changed since the restore, and are not kept for it.
+   * The places that a sale has gained since the restore point, and has neither booked nor withheld.
+   * Its earlier ones are missing only if it was changed since the restore, and are not kept for it.
    */
-  static boolean lacksPlaces(ShardView shard, LaterSale sale, LaterPlace place) {
-    return place.after() > place.before()
-        && eventOf(shard, place) != null
-        && missingQuantity(shard, sale, place) > 0;
+  static int shortfall(ShardView shard, LaterSale sale, LaterPlace place) {
+    int gained = eventOf(shard, place) == null ? 0 : place.after() - place.before();
+    return Math.min(
+        gained - bookedQuantity(shard, place, sale.withheldReference()),
+        missingQuantity(shard, sale, place));
   }
 
   public static int freeQuantity(ShardView shard, LaterPlace place) {
@@ -97,7 +98,7 @@ public final class WithheldSeats {
   public static List<UpdateObjects> block(ShardView shard, LaterSale sale) {
     return blockCommandsByEvent(
         sale.places().stream()
-            .filter(place -> lacksPlaces(shard, sale, place))
+            .filter(place -> shortfall(shard, sale, place) > 0)
             .filter(place -> isBlockedFor(shard, place, "")),
         sale.blockReason());
   }

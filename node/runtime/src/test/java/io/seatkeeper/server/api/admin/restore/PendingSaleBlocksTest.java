@@ -67,8 +67,7 @@ class PendingSaleBlocksTest {
     scene.markRestorePoint();
     Opened buyer = sell("A-1");
     restoreAndPromote();
-    String block = "{\"updates\":[{\"label\":\"A-2\",\"blockReason\":\"Camera\"}]}";
-    scene.send("PATCH", resale.shop().path("/objects"), block);
+    block("A-2", "Camera");
     delete(EVENT);
 
     undelete();
@@ -108,6 +107,36 @@ class PendingSaleBlocksTest {
     assertThat(scene.decide("apply").list("conflicts")).hasSize(1);
 
     assertThat(resale.shop().state(resale.claim(fan))).isEqualTo("open");
+  }
+
+  @Test
+  void shouldKeepOnlyItsNewPlacesForAnOrderThatWasCancelledSinceTheRestore() throws Exception {
+    resale = TestResale.openStanding(scene.server, EVENT, 100);
+    Opened order = sell("Floor");
+    scene.markRestorePoint();
+    String oneMore = "{\"taken\":[{\"label\":\"Floor\"}],\"allowance\":6650}";
+    succeeded(resale.shop().step(order, "corrections", oneMore));
+    restoreAndPromote();
+    cancel(order);
+    succeeded(resale.shop().step(order, "refunds", "{\"refund\":\"r1\"}"));
+    delete(EVENT);
+
+    undelete();
+
+    assertThat(blockReason(EVENT, "Floor")).isEmpty();
+  }
+
+  @Test
+  void shouldEndOnlyTheBlocksOfTheDecidedSales() throws Exception {
+    resale = TestResale.open(scene.server, EVENT, 2);
+    scene.markRestorePoint();
+    sell("A-1");
+    restoreAndPromote();
+    block("A-2", BLOCKED + "by phone");
+
+    scene.decide("apply");
+
+    assertThat(blockReason(EVENT, "A-2")).isEqualTo(BLOCKED + "by phone");
   }
 
   @Test
@@ -162,6 +191,14 @@ class PendingSaleBlocksTest {
 
   private void cancel(Opened order) {
     succeeded(resale.shop().step(order, "cancellation", "{}"));
+  }
+
+  private void block(String place, String reason) {
+    JsonObject update = JsonObject.of("label", place, "blockReason", reason);
+    scene.send(
+        "PATCH",
+        resale.shop().path("/objects"),
+        JsonObject.of("updates", List.of(update)).encode());
   }
 
   private void delete(String event) {
