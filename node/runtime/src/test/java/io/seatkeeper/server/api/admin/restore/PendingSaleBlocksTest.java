@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -27,7 +28,6 @@ class PendingSaleBlocksTest {
 
   @TempDir private Path directory;
   @AutoClose private RestoreFixture scene;
-  private TestResale resale;
 
   @BeforeEach
   void open() throws IOException {
@@ -41,7 +41,7 @@ class PendingSaleBlocksTest {
 
     scene.send(
         "POST",
-        resale.shop().path("/copies"),
+        shop().path("/copies"),
         "{\"dates\":[{\"key\":\"encore\",\"startsAt\":\"2099-03-06T19:30:00Z\"}]}");
 
     assertThat(blockReason(EVENT, place)).isEqualTo(BLOCKED + buyer.order());
@@ -63,7 +63,7 @@ class PendingSaleBlocksTest {
 
   @Test
   void shouldKeepTheBlocksOfStaffAndOfPendingSalesInAnUndeletedEvent() throws Exception {
-    resale = TestResale.open(scene.server, EVENT, 2);
+    TestResale.open(scene.server, EVENT, 2);
     scene.markRestorePoint();
     Opened buyer = sell("A-1");
     restoreAndPromote();
@@ -78,12 +78,12 @@ class PendingSaleBlocksTest {
 
   @Test
   void shouldBlockTheSeatOfAnEventThatWasDeletedAtTheRestorePoint() throws Exception {
-    resale = TestResale.open(scene.server, EVENT, 2);
+    TestResale.open(scene.server, EVENT, 2);
     sell("A-2");
     delete(EVENT);
     scene.markRestorePoint();
     undelete();
-    scene.send("PUT", resale.shop().path("/sale/state"), "{\"state\":\"on-sale\"}");
+    scene.send("PUT", shop().path("/sale/state"), "{\"state\":\"on-sale\"}");
     Opened buyer = sell("A-1");
     restoreAndPromote();
 
@@ -94,31 +94,31 @@ class PendingSaleBlocksTest {
 
   @Test
   void shouldNotBlockAnAreaForAnOrderThatWasCancelledSinceTheRestore() throws Exception {
-    resale = TestResale.openStanding(scene.server, EVENT, 2);
+    TestResale.openStanding(scene.server, EVENT, 2);
     Opened cancelled = sell("Floor");
     Opened other = sell("Floor");
-    Link fan = resale.join("fan@example.org", 1);
+    Link fan = resale().join("fan@example.org", 1);
     scene.markRestorePoint();
-    succeeded(resale.shop().step(cancelled, "corrections", ALLOWANCE));
-    succeeded(resale.shop().step(other, "corrections", ALLOWANCE));
+    succeeded(shop().step(cancelled, "corrections", ALLOWANCE));
+    succeeded(shop().step(other, "corrections", ALLOWANCE));
     restoreAndPromote();
     cancel(cancelled);
 
     assertThat(scene.decide("apply").list("conflicts")).hasSize(1);
 
-    assertThat(resale.shop().state(resale.claim(fan))).isEqualTo("open");
+    assertThat(shop().state(resale().claim(fan))).isEqualTo("open");
   }
 
   @Test
   void shouldKeepOnlyItsNewPlacesForAnOrderThatWasCancelledSinceTheRestore() throws Exception {
-    resale = TestResale.openStanding(scene.server, EVENT, 100);
+    TestResale.openStanding(scene.server, EVENT, 100);
     Opened order = sell("Floor");
     scene.markRestorePoint();
     String oneMore = "{\"taken\":[{\"label\":\"Floor\"}],\"allowance\":6650}";
-    succeeded(resale.shop().step(order, "corrections", oneMore));
+    succeeded(shop().step(order, "corrections", oneMore));
     restoreAndPromote();
     cancel(order);
-    succeeded(resale.shop().step(order, "refunds", "{\"refund\":\"r1\"}"));
+    succeeded(shop().step(order, "refunds", "{\"refund\":\"r1\"}"));
     delete(EVENT);
 
     undelete();
@@ -128,7 +128,7 @@ class PendingSaleBlocksTest {
 
   @Test
   void shouldEndOnlyTheBlocksOfTheDecidedSales() throws Exception {
-    resale = TestResale.open(scene.server, EVENT, 2);
+    TestResale.open(scene.server, EVENT, 2);
     scene.markRestorePoint();
     sell("A-1");
     restoreAndPromote();
@@ -141,13 +141,12 @@ class PendingSaleBlocksTest {
 
   @Test
   void shouldHandOverTheBlockOfASaleWhoseFirstEventIsPurged() throws Exception {
-    resale = TestResale.openStanding(scene.server, EVENT, 1);
+    TestResale.openStanding(scene.server, EVENT, 1);
     TestResale other = TestResale.openStanding(scene.server, "run.other", 1);
     sell("Floor");
     scene.markRestorePoint();
     JsonObject floor = JsonObject.of("label", "Floor", "capacity", 3);
-    scene.send(
-        "PUT", resale.shop().path("/capacities"), JsonObject.of("areas", List.of(floor)).encode());
+    scene.send("PUT", shop().path("/capacities"), JsonObject.of("areas", List.of(floor)).encode());
     Opened oneDate = sell("Floor");
     Opened twoDates = other.sell("buyer@example.org", "Floor");
     String secondDate =
@@ -167,10 +166,11 @@ class PendingSaleBlocksTest {
 
   /** The event's only place is cancelled and sold again after the restore point. */
   private Opened restoreWithLaterBuyer(String place) throws Exception {
-    resale =
-        place.equals("Floor")
-            ? TestResale.openStanding(scene.server, EVENT, 1)
-            : TestResale.open(scene.server, EVENT, 1);
+    if (place.equals("Floor")) {
+      TestResale.openStanding(scene.server, EVENT, 1);
+    } else {
+      TestResale.open(scene.server, EVENT, 1);
+    }
     Opened first = sell(place);
     scene.markRestorePoint();
     cancel(first);
@@ -181,24 +181,29 @@ class PendingSaleBlocksTest {
 
   private void restoreAndPromote() throws Exception {
     scene.restore(true);
-    resale = new TestResale(resale.shop().on(scene.server));
     scene.send("POST", "/v1/restore/promotion", "{}");
   }
 
+  private TestShop shop() {
+    return new TestShop(scene.server, EVENT, 600_000);
+  }
+
+  private TestResale resale() {
+    return new TestResale(shop());
+  }
+
   private Opened sell(String place) {
-    return resale.sell("buyer@example.org", place);
+    return resale().sell("buyer@example.org", place);
   }
 
   private void cancel(Opened order) {
-    succeeded(resale.shop().step(order, "cancellation", "{}"));
+    succeeded(shop().step(order, "cancellation", "{}"));
   }
 
   private void block(String place, String reason) {
     JsonObject update = JsonObject.of("label", place, "blockReason", reason);
     scene.send(
-        "PATCH",
-        resale.shop().path("/objects"),
-        JsonObject.of("updates", List.of(update)).encode());
+        "PATCH", shop().path("/objects"), JsonObject.of("updates", List.of(update)).encode());
   }
 
   private void delete(String event) {
