@@ -12,10 +12,13 @@ import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +50,9 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private final long waitNanos;
   private final Map<Ref, DueCheck> current = new ConcurrentHashMap<>();
   private final Map<Urgency, PriorityBlockingQueue<DueCheck>> queues = new EnumMap<>(Urgency.class);
+
+  /** Paid or refunded since the last refresh. A change does not show whether it has an attempt. */
+  private final Queue<Ref> completed = new ConcurrentLinkedQueue<>();
 
   ReconciliationSchedule(Shard shard, Duration wait, TimeSource time) {
     this.time = time;
@@ -82,17 +88,10 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
    *
    * @param checks the number of checks that got a response
    * @param failures the number of checks since then that got none
-   * @param watched whether the order may have a payment attempt
    * @param nanos the due time, on this process's monotonic clock
    */
   record DueCheck(
-      int event,
-      String reference,
-      OrderState state,
-      int checks,
-      int failures,
-      boolean watched,
-      long nanos)
+      int event, String reference, OrderState state, int checks, int failures, long nanos)
       implements Comparable<DueCheck> {
     @Override
     public int compareTo(DueCheck other) {
@@ -107,14 +106,41 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   @Override
   void onOrderChanged(OrderChanged order) {
     Ref ref = new Ref(order.event(), order.order());
-    DueCheck known = current.get(ref);
-    // A recorded attempt shows only as a change that keeps the state.
-    boolean watched = known != null && (known.watched || known.state == order.state());
-    scheduleCheck(ref, order.state(), 0, watched);
+    if (isComplete(order.state())) {
+      current.remove(ref);
+      completed.add(ref);
+    } else {
+      scheduleCheck(ref, order.state(), 0);
+    }
+  }
+
+  @Override
+  void refresh() {
+    super.refresh();
+    // They stay in the queue until they are read, which may fail.
+    List<Ref> refs = List.copyOf(completed);
+    if (!refs.isEmpty()) {
+      shard
+          .read(view -> withOtherAttempt(view, refs))
+          .forEach((ref, state) -> scheduleIfAbsent(ref, state, 0));
+      refs.forEach(_ -> completed.remove());
+    }
+  }
+
+  private static Map<Ref, OrderState> withOtherAttempt(ShardView view, List<Ref> refs) {
+    Map<Ref, OrderState> found = new HashMap<>();
+    for (Ref ref : refs) {
+      OrderView order = view.order(ref.event, ref.reference);
+      if (order != null && hasOtherAttempt(order)) {
+        found.put(ref, order.state());
+      }
+    }
+    return found;
   }
 
   @Override
   void clear() {
+    completed.clear();
     queues.values().forEach(PriorityBlockingQueue::clear);
     // Last: what a change puts here meanwhile must not seem to be in a queue.
     current.clear();
@@ -147,12 +173,14 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         view -> {
           EventView event = view.event(due.event);
           OrderView order = view.order(due.event, due.reference);
-          return event == null
-                  || order == null
-                  || (isComplete(order.state()) && !hasOtherAttempt(order))
+          return event == null || order == null || !needsCheck(order)
               ? null
               : new OrderName(event.key(), due.reference);
         });
+  }
+
+  private static boolean needsCheck(OrderView order) {
+    return !isComplete(order.state()) || hasOtherAttempt(order);
   }
 
   private static boolean isComplete(OrderState state) {
@@ -179,7 +207,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   private void scheduleNext(DueCheck last, int checks, int failures) {
     long wait = waitNanos(last.state, checks, failures);
-    if (last.watched && last.state == OrderState.OPEN) {
+    if (last.state == OrderState.OPEN) {
       wait = Math.min(wait, nanosUntilFinalCheck(last));
     }
     if (wait < 0) {
@@ -187,14 +215,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
       return;
     }
     DueCheck next =
-        new DueCheck(
-            last.event,
-            last.reference,
-            last.state,
-            checks,
-            failures,
-            last.watched,
-            time.nanos() + wait);
+        new DueCheck(last.event, last.reference, last.state, checks, failures, time.nanos() + wait);
     if (current.replace(last.ref(), last, next)) {
       enqueue(next);
     }
@@ -205,7 +226,8 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     long leftMillis;
     try {
       OrderView order = shard.read(view -> view.order(open.event, open.reference));
-      leftMillis = order == null ? 0 : order.payByLogMillis() - shard.logMillis();
+      leftMillis =
+          order != null && wasSentToApprove(order) ? order.payByLogMillis() - shard.logMillis() : 0;
     } catch (ShardException _) {
       return Long.MAX_VALUE;
     }
@@ -213,20 +235,23 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     return nanos < waitNanos ? Long.MAX_VALUE : nanos;
   }
 
-  private void scheduleCheck(Ref ref, OrderState state, int checks, boolean watched) {
-    if (isComplete(state) && !watched) {
-      current.remove(ref);
-      return;
+  /** A card's approval leaves no attempt, but extends an order that is about to expire. */
+  private static boolean wasSentToApprove(OrderView order) {
+    return !order.annotations().attempt().isNone() || order.annotations().prolonged();
+  }
+
+  /** Does not postpone a check that is scheduled: groups may move in one after the other. */
+  private void scheduleIfAbsent(Ref ref, OrderState state, int checks) {
+    DueCheck known = current.get(ref);
+    if (known == null || known.state != state) {
+      scheduleCheck(ref, state, checks);
     }
+  }
+
+  private void scheduleCheck(Ref ref, OrderState state, int checks) {
     DueCheck due =
         new DueCheck(
-            ref.event,
-            ref.reference,
-            state,
-            checks,
-            0,
-            watched,
-            time.nanos() + waitNanos(state, checks, 0));
+            ref.event, ref.reference, state, checks, 0, time.nanos() + waitNanos(state, checks, 0));
     current.put(ref, due);
     enqueue(due);
   }
@@ -264,12 +289,8 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
             });
     for (int event : events) {
       for (OrderView order : shard.read(view -> unsettledOrders(view, event))) {
-        Ref ref = new Ref(event, order.reference());
-        DueCheck known = current.get(ref);
-        // Whoever waits already is not put off: groups may move in one after the other.
-        if (known == null || known.state != order.state()) {
-          scheduleCheck(ref, order.state(), estimatePriorChecks(order), hasOtherAttempt(order));
-        }
+        scheduleIfAbsent(
+            new Ref(event, order.reference()), order.state(), estimatePriorChecks(order));
       }
     }
   }
@@ -290,7 +311,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   private static List<OrderView> unsettledOrders(ShardView view, int event) {
     return view.orders(event).stream()
-        .filter(order -> !order.isFree() && event == eventOf(view, order))
+        .filter(order -> !order.isFree() && needsCheck(order) && event == eventOf(view, order))
         .filter(
             order ->
                 order.isUnsettled()

@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.outcome.Change.EventChanged;
@@ -147,9 +148,59 @@ class PaymentReconcilerTest {
   }
 
   @Test
+  void shouldWatchAnAttemptThatWasRecordedAfterTheLastCheckOfItsOrder() {
+    OrderName order = confirmed(1);
+    AdjustableTime time = new AdjustableTime();
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    schedule.refresh();
+    time.advance(Duration.ofSeconds(5));
+    schedule.reschedule(
+        Objects.requireNonNull(schedule.pollDue(Urgency.CONFIRMED)),
+        PaymentProcessor.ReconcileResult.NO_PAYMENT);
+
+    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "other", "ideal"));
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
+    schedule.refresh();
+    time.advance(Duration.ofSeconds(5));
+
+    assertThat(schedule.orderNameOf(Objects.requireNonNull(schedule.pollDue(Urgency.ENDED))))
+        .isEqualTo(order);
+  }
+
+  @Test
+  void shouldDropAnOrderThatItsOwnAttemptHasPaid() {
+    OrderName order = confirmed(1);
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), new AdjustableTime());
+    schedule.refresh();
+
+    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "paid-1", "ideal"));
+    house.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
+    schedule.refresh();
+
+    assertThat(schedule.pendingCount()).isZero();
+  }
+
+  @Test
+  void shouldCheckAnExtendedOrderJustBeforeItExpiresAfterALeaderChange() {
+    OrderName order = house.openFor(30_000, 1, house.firstEvent());
+    long payBy = house.order(order).payByLogMillis() + 10_000;
+    house.submit(order, (event, name) -> new ProlongOrder(event, name, payBy));
+
+    assertCheckedWithin35Seconds();
+  }
+
+  @Test
   void shouldCheckAnAttemptJustBeforeItsOrderExpires() {
     OrderName order = house.openFor(40_000, 1, house.firstEvent());
     house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+
+    assertCheckedWithin35Seconds();
+  }
+
+  /** The backoff alone would put the second check at 45 seconds. */
+  private void assertCheckedWithin35Seconds() {
     AdjustableTime time = new AdjustableTime();
     ReconciliationSchedule schedule =
         new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);

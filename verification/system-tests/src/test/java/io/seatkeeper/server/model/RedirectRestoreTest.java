@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Restores that {@link PaymentModelTest} leaves out: of a backup that ends early, and with a
- * discard.
+ * Restores that {@link PaymentModelTest} leaves out or rarely meets: of a backup that ends early,
+ * with a discard, and with a second payment.
  */
 @Tag("integration")
 class RedirectRestoreTest {
@@ -103,6 +103,28 @@ class RedirectRestoreTest {
 
     assertThat(shop().status("Stalls-A-1")).isEqualTo("free");
     await(() -> shop().state(order).equals("refunded"));
+  }
+
+  @Test
+  void shouldRefundTheSecondPaymentOfASaleThatIsAppliedAfterThePromotion() throws Exception {
+    long point = cluster.leader().restorePoint();
+    Opened order = shop().order("Stalls-A-1");
+    String secret = redirect(order);
+    cluster.stripe.startProcessing(secret);
+    String payments = "/v1/events/gala/orders/" + order.order() + "/payments";
+    succeeded(
+        cluster.send(
+            "POST", payments, cluster.leader().secretKey(), JsonObject.of("payment", "cash")));
+    cluster.restore(point);
+    cluster.promote();
+    cluster.pass(Duration.ofSeconds(10));
+    cluster.awaitPaymentChecks();
+
+    cluster.decideLaterSales("apply");
+    assertThat(cluster.stripe.approve(secret, true)).isTrue();
+
+    await(() -> cluster.stripe.taken(order.order()) == 0);
+    assertThat(shop().state(order)).isEqualTo("captured");
   }
 
   @Test
