@@ -69,6 +69,8 @@ public final class PaymentProcessor implements AutoCloseable {
     NO_PAYMENT,
     /** No result: the provider did not respond, or the payment is already being processed. */
     UNKNOWN,
+    /** The order must not be processed yet. Unlike a failure, this has no time limit. */
+    ON_HOLD,
     /** The provider reported the status, and the resulting steps were taken. */
     RECONCILED
   }
@@ -182,7 +184,7 @@ public final class PaymentProcessor implements AutoCloseable {
    */
   public ReconcileResult reconcile(OrderName name) throws InterruptedException {
     if (orders.isOnHold(name)) {
-      return ReconcileResult.UNKNOWN;
+      return ReconcileResult.ON_HOLD;
     }
     OrderContext ordered = orders.find(name);
     OfflinePayment own = ordered == null ? null : OfflinePayment.of(ordered.order());

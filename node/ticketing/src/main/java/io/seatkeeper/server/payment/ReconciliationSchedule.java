@@ -116,7 +116,14 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   @Override
   void refresh() {
-    super.refresh();
+    try {
+      super.refresh();
+    } finally {
+      scheduleCompleted();
+    }
+  }
+
+  private void scheduleCompleted() {
     // They stay in the queue until they are read, which may fail.
     List<Ref> refs = List.copyOf(completed);
     if (!refs.isEmpty()) {
@@ -201,6 +208,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     switch (result) {
       case NO_PAYMENT -> current.remove(due.ref(), due);
       case UNKNOWN -> scheduleNext(due, due.checks, due.failures + 1);
+      case ON_HOLD -> scheduleNext(due, due.checks, Math.min(due.failures + 1, MAX_DOUBLINGS));
       case RECONCILED -> scheduleNext(due, due.checks + 1, 0);
     }
   }

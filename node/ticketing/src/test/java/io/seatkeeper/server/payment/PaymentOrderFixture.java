@@ -63,6 +63,7 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
   private final List<ChangeListener> listeners = new CopyOnWriteArrayList<>();
   private final int event;
   private long index;
+  private volatile boolean onHold;
   private long now = 1_700_000_000_000L;
   private final AtomicInteger ticks = new AtomicInteger();
 
@@ -188,6 +189,15 @@ final class PaymentOrderFixture implements PaymentOrderAccess {
   /** People who are booked. */
   int booked() {
     return Objects.requireNonNull(engine.view().event(event)).areaBooked(0);
+  }
+
+  void setOnHold(boolean onHold) {
+    this.onHold = onHold;
+  }
+
+  @Override
+  public boolean isOnHold(OrderName order) {
+    return onHold;
   }
 
   @Override

@@ -169,6 +169,24 @@ class PaymentReconcilerTest {
   }
 
   @Test
+  void shouldKeepAnOrderForAsLongAsItIsOnHold() throws InterruptedException {
+    OrderName order = expired(house.firstEvent());
+    house.setOnHold(true);
+    AdjustableTime time = new AdjustableTime();
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    schedule.refresh();
+
+    for (int hour = 0; hour < 200; hour++) {
+      time.advance(Duration.ofHours(1));
+      schedule.reschedule(
+          Objects.requireNonNull(schedule.pollDue(Urgency.ENDED)), payments.reconcile(order));
+    }
+
+    assertThat(schedule.pendingCount()).isEqualTo(1);
+  }
+
+  @Test
   void shouldDropAnOrderThatItsOwnAttemptHasPaid() {
     OrderName order = confirmed(1);
     ReconciliationSchedule schedule =

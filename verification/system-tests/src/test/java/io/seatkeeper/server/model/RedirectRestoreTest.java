@@ -111,16 +111,31 @@ class RedirectRestoreTest {
     Opened order = shop().order("Stalls-A-1");
     String secret = redirect(order);
     cluster.stripe.startProcessing(secret);
-    String payments = "/v1/events/gala/orders/" + order.order() + "/payments";
-    succeeded(
-        cluster.send(
-            "POST", payments, cluster.leader().secretKey(), JsonObject.of("payment", "cash")));
+    payCash(order);
     cluster.restore(point);
     cluster.promote();
     cluster.pass(Duration.ofSeconds(10));
     cluster.awaitPaymentChecks();
 
     cluster.decideLaterSales("apply");
+    assertThat(cluster.stripe.approve(secret, true)).isTrue();
+
+    await(() -> cluster.stripe.taken(order.order()) == 0);
+    assertThat(shop().state(order)).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldRefundALostAttemptWhoseOrderWasPaidWhileStripeWasUnavailable() throws Exception {
+    Opened order = shop().order("Stalls-A-1");
+    FullBackup backup = backUp();
+    String secret = redirect(order);
+    cluster.stripe.startProcessing(secret);
+    cluster.restore(backup);
+    cluster.stripe.rollSecretKey("sk_test_other");
+    cluster.promote();
+    payCash(order);
+
+    cluster.stripe.rollSecretKey(cluster.settings.keys().secret());
     assertThat(cluster.stripe.approve(secret, true)).isTrue();
 
     await(() -> cluster.stripe.taken(order.order()) == 0);
@@ -154,6 +169,12 @@ class RedirectRestoreTest {
   private FullBackup backUp() throws IOException, InterruptedException {
     cluster.leader().backUpTo(directory.resolve("full"));
     return new FullBackup(directory.resolve("full"));
+  }
+
+  private void payCash(Opened order) {
+    String path = "/v1/events/gala/orders/" + order.order() + "/payments";
+    succeeded(
+        cluster.send("POST", path, cluster.leader().secretKey(), JsonObject.of("payment", "cash")));
   }
 
   private String redirect(Opened order) {

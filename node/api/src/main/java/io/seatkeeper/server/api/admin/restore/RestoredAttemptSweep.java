@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.order.PaymentAttempt;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -101,7 +102,7 @@ final class RestoredAttemptSweep {
       if (returnsToOurPage(listed)) {
         provider.giveUp(listed.charge());
       }
-    } else if (!ordered.order().wasCaptured()
+    } else if (!wasPaidBy(ordered.order(), listed.attempt())
         && ordered.order().idempotencyId().equals(listed.charge().idempotencyId())) {
       PaymentAttempt attempt = listed.attempt();
       paymentOrders.submit(
@@ -110,6 +111,10 @@ final class RestoredAttemptSweep {
               new RecordPaymentAttempt(event, order, attempt.payment(), attempt.method()));
       payments.reconcileLater(name);
     }
+  }
+
+  private static boolean wasPaidBy(OrderView order, PaymentAttempt attempt) {
+    return order.wasCaptured() && order.payment().equals(attempt.payment());
   }
 
   /** The event may be lost too, so every workspace's key is tried. */
