@@ -217,6 +217,9 @@ final class ArchiveNodeTest {
         Node node = open(disk.path().resolve("data"))) {
       ArchivedShow show = ArchivedShow.sell(node, 3);
       node.shard().audit().read(AuditQuery.afterIndex(show.event(), 0, 1));
+      // A log that cannot store its first vote or marker stops the node.
+      Nodes.await("the people log is open", node.personalData()::isOpen);
+      Nodes.await("both logs have a marker", () -> Nodes.files(disk.path(), "marker").size() == 2);
       disk.leave(0);
 
       assertThatThrownBy(() -> node.shard().archive(ArchivedShow.GROUP))
