@@ -190,8 +190,14 @@ step_autoscale() {
   set_values '.gateways += {maxReplicas: 3, scaleDownDelaySeconds: 15}'
   helm_manual kubernetes-upgrade
   await 120 prints 2 field deployment/sk-gateway .status.readyReplicas
-  buyers rate/100
-  await 180 prints 3 field deployment/sk-gateway .status.readyReplicas
+  # The CPU time of a booking depends on the host, so the load rises until the autoscaler reacts.
+  local rate
+  for rate in 100 200 400; do
+    buyers "rate/$rate"
+    if (await 45 prints 3 field deployment/sk-gateway .spec.replicas) 2>/dev/null; then break; fi
+  done
+  echo "Load: $rate seats a second."
+  await 60 prints 3 field deployment/sk-gateway .status.readyReplicas
   k get hpa
   buyers rate
   await 300 prints 2 field deployment/sk-gateway .status.replicas
