@@ -14,6 +14,7 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.admin.lists.ImportColumnKind;
 import io.seatkeeper.server.api.admin.lists.ListCells;
 import io.seatkeeper.server.api.admin.lists.ListImportReport;
 import io.seatkeeper.server.api.admin.lists.QuantityColumns;
@@ -37,6 +38,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -85,10 +87,19 @@ final class GuestPlaceReader {
   }
 
   private String seatText(SheetRow row) {
-    String first = list.cell(row, FIRST_SEAT);
-    String last = list.cell(row, LAST_SEAT);
-    if (first.isEmpty() || !list.cell(row, SEAT).isEmpty()) {
-      String seat = list.cell(row, SEAT);
+    return seatText(kind -> list.cell(row, kind), quantities.sum(row));
+  }
+
+  /**
+   * A row's seats as one text, whether it has them in one cell or as a block.
+   *
+   * @param count the size of a block that has no last seat
+   */
+  static String seatText(Function<ImportColumnKind, String> cells, long count) {
+    String first = cells.apply(FIRST_SEAT);
+    String last = cells.apply(LAST_SEAT);
+    String seat = cells.apply(SEAT);
+    if (first.isEmpty() || !seat.isEmpty()) {
       return last.isEmpty()
               || last.equals(seat)
               || !first.isEmpty()
@@ -96,7 +107,6 @@ final class GuestPlaceReader {
           ? seat
           : seat + "-" + last;
     }
-    long count = quantities.sum(row);
     if (last.isEmpty() && count > 1 && ListCells.parseWhole(first) >= 0) {
       last = Long.toString(ListCells.parseWhole(first) + count - 1);
     }

@@ -20,6 +20,9 @@ public interface ColumnHints {
   /** Scores a column as a candidate for the first required field; higher is more likely. */
   int scoreAsEssential(ColumnProfile column);
 
+  /** Proposes the unread columns that name a place together, before any is judged by itself. */
+  default void reviewPlaces(ColumnReview review) {}
+
   /** Adds doubts about columns whose heading is known. */
   default void reviewRead(ColumnReview review) {}
 

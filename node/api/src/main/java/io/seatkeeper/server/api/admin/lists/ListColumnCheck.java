@@ -94,6 +94,7 @@ final class ListColumnCheck {
     }
     ambiguities.forEach(review::addDoubt);
     dropRepeatedQuantities(review);
+    hints.reviewPlaces(review);
     if (!format.isComplete) {
       hints.reviewRead(review);
     }

@@ -1,0 +1,333 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.COUNT;
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.FIRST_SEAT;
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.LAST_SEAT;
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.ROW;
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.SECTION;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.server.api.admin.lists.ImportColumnKind;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.columns.CellWords;
+import io.seatkeeper.server.columns.ColumnProfile;
+import io.seatkeeper.server.columns.ColumnReview;
+import io.seatkeeper.server.columns.ValueShape;
+import io.seatkeeper.server.question.SeatListImportQuestion.Code;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the sections, rows and seats in a guest list's columns whose headings are unknown.
+ *
+ * <p>One column alone says little: 3 may be a row, a seat or a quantity. So every combination of
+ * likely columns is tried on a sample of the list, and the one that finds the most places in the
+ * venue is proposed. Neither the language nor the order of the columns matters.
+ */
+final class PlaceColumnHints {
+  private static final List<ImportColumnKind> KINDS =
+      List.of(SECTION, ROW, SEAT, FIRST_SEAT, LAST_SEAT);
+  private static final SheetRow NO_ROW = new SheetRow(0, List.of());
+
+  // These bound the work for a list of any size.
+  private static final int MAX_CANDIDATES = 5;
+  private static final int MAX_TRIED_VALUES = 20;
+  private static final int MAX_SAMPLED_VALUES = 8;
+  private static final int MAX_SAMPLED_ROWS = 100;
+  private static final int MAX_CELL_LENGTH = 100;
+
+  /** Of combinations that find equally many places, the fullest and most usual one wins. */
+  private static final Comparator<Trial> BY_FIT =
+      Comparator.comparingInt(Trial::placedRows)
+          .thenComparingInt(trial -> trial.columns.size())
+          .thenComparing(trial -> trial.has(SEAT) || !trial.has(ROW))
+          .thenComparing(Trial::hasUsualOrder)
+          .thenComparingInt(trial -> -trial.span());
+
+  private final Venue venue;
+  private final VenueLabelParts labels;
+  private final SeatNameResolver resolver;
+
+  /**
+   * A combination of columns, tried on the sample.
+   *
+   * @param places the objects that each row names; none where the venue has no match
+   * @param placedRows how many rows name an area, or seats that no earlier row has
+   */
+  private record Trial(
+      SortedMap<Integer, ImportColumnKind> columns, List<List<Integer>> places, int placedRows) {
+    boolean has(ImportColumnKind kind) {
+      return columns.containsValue(kind);
+    }
+
+    boolean hasUsualOrder() {
+      List<ImportColumnKind> kinds = List.copyOf(columns.values());
+      return kinds.equals(kinds.stream().sorted(Comparator.comparingInt(KINDS::indexOf)).toList());
+    }
+
+    int span() {
+      return columns.isEmpty() ? 0 : columns.lastKey() - columns.firstKey();
+    }
+  }
+
+  PlaceColumnHints(EventMetadata event, VenueLabelParts labels) {
+    this.venue = event.venue();
+    this.labels = labels;
+    this.resolver = new SeatNameResolver(event, Long.MAX_VALUE);
+  }
+
+  /** Whether a column of words, such as Stalls or Floor, names places rather than people. */
+  boolean namesPlaces(ColumnProfile column) {
+    return venue.spotCount() > 1
+        && Stream.of(SECTION, ROW, SEAT).anyMatch(kind -> fits(kind, column));
+  }
+
+  /** Proposes, and asks about, the unread columns that change which places the list names. */
+  void review(ColumnReview review) {
+    if (venue.spotCount() == 1) {
+      return;
+    }
+    SortedMap<Integer, ImportColumnKind> read = new TreeMap<>();
+    KINDS.forEach(
+        kind -> columnsOf(review, kind.parameterName()).forEach(at -> read.put(at, kind)));
+    Map<ImportColumnKind, List<Integer>> candidates = candidates(review, read);
+    if (candidates.values().stream().allMatch(List::isEmpty)) {
+      return;
+    }
+    List<SheetRow> sample =
+        sample(
+            review.lines(),
+            Stream.concat(
+                    read.keySet().stream(), candidates.values().stream().flatMap(List::stream))
+                .distinct()
+                .toList());
+
+    Trial asRead = trial(read, sample);
+    Trial best =
+        combinations(read, candidates).stream()
+            .map(columns -> trial(columns, sample))
+            .max(BY_FIT)
+            .orElse(asRead);
+    if (best.places.equals(asRead.places)) {
+      best = asRead;
+    }
+    if (columnsOf(review, COUNT.parameterName()).findAny().isEmpty()) {
+      best = withLastSeat(best, read, candidates.getOrDefault(LAST_SEAT, List.of()), sample);
+    }
+    SortedMap<Integer, ImportColumnKind> found = new TreeMap<>(best.columns);
+    for (ImportColumnKind kind : List.of(SECTION, ROW)) {
+      for (int column : candidates.getOrDefault(kind, List.of())) {
+        if (!found.containsValue(kind)
+            && !found.containsKey(column)
+            && contradicts(review.profile(column), kind, best, sample)) {
+          found.put(column, kind);
+        }
+      }
+    }
+    found.keySet().removeAll(read.keySet());
+    found.forEach((column, kind) -> propose(review, column, kind));
+  }
+
+  private static void propose(ColumnReview review, int column, ImportColumnKind kind) {
+    review.propose(column, kind.parameterName());
+    review.addDoubt(
+        new ColumnReview.Doubt(
+            Code.UNKNOWN_COLUMN,
+            List.of(column),
+            "The values in %s may change which places are booked, and look like %s."
+                .formatted(review.profile(column).describe(), kind.parameterName())));
+  }
+
+  private static IntStream columnsOf(ColumnReview review, String meaning) {
+    List<String> meanings = review.proposedMeanings();
+    return IntStream.range(0, meanings.size()).filter(at -> meanings.get(at).equals(meaning));
+  }
+
+  /** A section can take two columns, such as Balcony and Left, so it is always looked for. */
+  private Map<ImportColumnKind, List<Integer>> candidates(
+      ColumnReview review, Map<Integer, ImportColumnKind> read) {
+    Map<ImportColumnKind, List<Integer>> candidates = new HashMap<>();
+    for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT, LAST_SEAT)) {
+      boolean isRead = read.containsValue(kind) || (kind == SEAT && read.containsValue(FIRST_SEAT));
+      if (kind == SECTION || !isRead) {
+        candidates.put(
+            kind,
+            columnsOf(review, "")
+                .filter(column -> fits(kind, review.profile(column)))
+                .boxed()
+                .sorted(Comparator.comparingInt(column -> distance(column, read.keySet())))
+                .limit(MAX_CANDIDATES)
+                .sorted()
+                .toList());
+      }
+    }
+    return candidates;
+  }
+
+  private static int distance(int column, Set<Integer> others) {
+    return others.stream().mapToInt(other -> Math.abs(other - column)).min().orElse(0);
+  }
+
+  /** Half of the values suffice, so that a typing error does not hide the column. */
+  private boolean fits(ImportColumnKind kind, ColumnProfile column) {
+    List<String> tried =
+        column.values().stream().limit(MAX_TRIED_VALUES).map(ColumnProfile.Value::text).toList();
+    return !tried.isEmpty()
+        && 2 * tried.stream().filter(text -> fits(kind, text)).count() >= tried.size();
+  }
+
+  private boolean fits(ImportColumnKind kind, String text) {
+    if (text.length() > MAX_CELL_LENGTH) {
+      return false;
+    }
+    if (kind == LAST_SEAT) {
+      return SeatRangeCell.isNumber(text) && labels.has(SEAT, text);
+    }
+    if (kind != SEAT) {
+      return labels.hasWordsOf(kind, text);
+    }
+    List<String> names = SeatRangeCell.of(text, true, NO_ROW).names();
+    return (!names.isEmpty() && names.stream().allMatch(name -> labels.has(SEAT, name)))
+        || labels.hasWordsOf(SEAT, text)
+        || !resolver.find("", "", text, NO_ROW).isEmpty();
+  }
+
+  /**
+   * The rows in which a column first has each of its values, and then the first rows. A single
+   * standing place at the end of a long list is thus among them.
+   */
+  private static List<SheetRow> sample(List<SheetRow> lines, List<Integer> columns) {
+    Map<Integer, Set<String>> seen = new HashMap<>();
+    List<SheetRow> sample = new ArrayList<>();
+    for (SheetRow row : lines) {
+      if (sample.size() < MAX_SAMPLED_ROWS
+          && columns.stream().allMatch(at -> row.cell(at).length() <= MAX_CELL_LENGTH)) {
+        boolean isNew = sample.size() < MAX_TRIED_VALUES;
+        for (int column : columns) {
+          Set<String> values = seen.computeIfAbsent(column, _ -> new HashSet<>());
+          String cell = row.cell(column);
+          isNew |= (values.size() < MAX_SAMPLED_VALUES || cell.isEmpty()) && values.add(cell);
+        }
+        if (isNew) {
+          sample.add(row);
+        }
+      }
+    }
+    return sample;
+  }
+
+  /** The columns that are read, with at most one more for each of section, row and seat. */
+  private static List<SortedMap<Integer, ImportColumnKind>> combinations(
+      SortedMap<Integer, ImportColumnKind> read, Map<ImportColumnKind, List<Integer>> candidates) {
+    List<SortedMap<Integer, ImportColumnKind>> all = new ArrayList<>(List.of(read));
+    for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT)) {
+      for (SortedMap<Integer, ImportColumnKind> columns : List.copyOf(all)) {
+        candidates.getOrDefault(kind, List.of()).stream()
+            .filter(column -> !columns.containsKey(column))
+            .forEach(column -> all.add(with(columns, column, kind)));
+      }
+    }
+    return all;
+  }
+
+  private static SortedMap<Integer, ImportColumnKind> with(
+      SortedMap<Integer, ImportColumnKind> columns, int column, ImportColumnKind kind) {
+    SortedMap<Integer, ImportColumnKind> more = new TreeMap<>(columns);
+    more.put(column, kind);
+    return more;
+  }
+
+  /**
+   * Adds a column that turns single seats into blocks. Many numbers would, such as an age, so it
+   * must either complete a column headed as the first seat, or directly follow an unknown one.
+   */
+  private Trial withLastSeat(
+      Trial best,
+      Map<Integer, ImportColumnKind> read,
+      List<Integer> candidates,
+      List<SheetRow> sample) {
+    return candidates.stream()
+        .filter(column -> !best.columns.containsKey(column))
+        .filter(
+            column ->
+                read.containsValue(FIRST_SEAT)
+                    || (best.columns.get(column - 1) == SEAT && !read.containsValue(SEAT)))
+        .map(column -> trial(with(best.columns, column, LAST_SEAT), sample))
+        .filter(blocks -> blocks.placedRows >= best.placedRows)
+        .filter(blocks -> !blocks.places.equals(best.places))
+        .max(BY_FIT)
+        .orElse(best);
+  }
+
+  /**
+   * Whether a column names another section or row than the one in which a seat was found. Ignoring
+   * it would book A1 in the stalls for a guest whom the list puts on the balcony.
+   */
+  private boolean contradicts(
+      ColumnProfile column, ImportColumnKind kind, Trial trial, List<SheetRow> sample) {
+    if (column.shape() == ValueShape.SMALL_NUMBER
+        || !column.allMatch(text -> labels.has(kind, text))) {
+      return false;
+    }
+    for (int at = 0; at < sample.size(); at++) {
+      String name = text(sample.get(at), column.column(), kind);
+      // Beside seats such as B2, which name their own row, a column of letters is something else.
+      boolean applies =
+          kind == SECTION
+              || cells(trial.columns, sample.get(at), SEAT).allMatch(SeatRangeCell::isNumber);
+      if (applies
+          && !name.isEmpty()
+          && trial.places.get(at).stream().anyMatch(object -> !labels.isIn(object, kind, name))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Trial trial(SortedMap<Integer, ImportColumnKind> columns, List<SheetRow> sample) {
+    List<List<Integer>> places = sample.stream().map(row -> find(columns, row)).toList();
+    Set<Integer> taken = new HashSet<>();
+    int placedRows = 0;
+    for (List<Integer> objects : places) {
+      boolean isPlaced = !objects.isEmpty();
+      for (int object : objects) {
+        isPlaced &= venue.areaOf(object) >= 0 || taken.add(object);
+      }
+      placedRows += isPlaced ? 1 : 0;
+    }
+    return new Trial(columns, places, placedRows);
+  }
+
+  private List<Integer> find(SortedMap<Integer, ImportColumnKind> columns, SheetRow row) {
+    return resolver.find(
+        String.join(" ", cells(columns, row, SECTION).distinct().toList()),
+        cells(columns, row, ROW).findFirst().orElse(""),
+        GuestPlaceReader.seatText(kind -> cells(columns, row, kind).findFirst().orElse(""), 1),
+        row);
+  }
+
+  private Stream<String> cells(
+      SortedMap<Integer, ImportColumnKind> columns, SheetRow row, ImportColumnKind kind) {
+    return columns.entrySet().stream()
+        .filter(column -> column.getValue() == kind)
+        .map(column -> text(row, column.getKey(), kind))
+        .filter(cell -> !cell.isEmpty());
+  }
+
+  private String text(SheetRow row, int column, ImportColumnKind kind) {
+    String cell = row.cell(column);
+    return CellWords.isPlaceholder(cell) && !labels.has(kind, cell) ? "" : cell;
+  }
+}

@@ -1,0 +1,92 @@
+package io.seatkeeper.server.api.admin.imports;
+
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.ROW;
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.SEAT;
+import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.SECTION;
+
+import io.seatkeeper.core.chart.Venue;
+import io.seatkeeper.server.api.admin.lists.ImportColumnKind;
+import io.seatkeeper.server.api.inventory.context.LabelResolver;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The sections, rows and seats that a venue's labels consist of. They are collected on demand. */
+final class VenueLabelParts {
+  private final Venue venue;
+
+  /** In lower case. */
+  private final Map<ImportColumnKind, Set<String>> parts = new EnumMap<>(ImportColumnKind.class);
+
+  private final Map<ImportColumnKind, Set<String>> words = new EnumMap<>(ImportColumnKind.class);
+
+  private record Part(ImportColumnKind kind, String text) {}
+
+  VenueLabelParts(Venue venue) {
+    this.venue = venue;
+  }
+
+  /** Whether the venue has such a section, row or seat. An area counts as a section. */
+  boolean has(ImportColumnKind kind, String text) {
+    return partsOf(kind).contains(text.toLowerCase(Locale.ROOT));
+  }
+
+  /**
+   * Whether a text has only words that such a column can have, however they are spelled and
+   * separated. A cell for the seat may also name its section and row.
+   */
+  boolean hasWordsOf(ImportColumnKind kind, String text) {
+    return words.computeIfAbsent(kind, this::collectWords).containsAll(wordsOf(text));
+  }
+
+  /** Whether an object is in the section or row of that name. */
+  boolean isIn(int object, ImportColumnKind kind, String name) {
+    return split(object).contains(new Part(kind, name.toLowerCase(Locale.ROOT)));
+  }
+
+  private Set<String> collectWords(ImportColumnKind kind) {
+    return (kind == SEAT ? Stream.of(SECTION, ROW, SEAT) : Stream.of(kind))
+        .flatMap(each -> partsOf(each).stream())
+        .filter(part -> !part.isEmpty())
+        .flatMap(part -> wordsOf(part).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private static List<String> wordsOf(String text) {
+    return List.of(LabelResolver.normaliseWords(text).split(" ", -1));
+  }
+
+  private Set<String> partsOf(ImportColumnKind kind) {
+    if (parts.isEmpty()) {
+      for (int spot = 0; spot < venue.spotCount(); spot++) {
+        for (Part part : split(venue.objectAt(spot))) {
+          parts.computeIfAbsent(part.kind, _ -> new HashSet<>()).add(part.text);
+        }
+      }
+    }
+    return parts.getOrDefault(kind, Set.of());
+  }
+
+  private List<Part> split(int object) {
+    String label = venue.object(object).label().toLowerCase(Locale.ROOT);
+    int index = venue.object(object).section();
+    String section = index < 0 ? "" : venue.sections().get(index).label().toLowerCase(Locale.ROOT);
+    String rest = label.startsWith(section + "-") ? label.substring(section.length() + 1) : label;
+    int dash = rest.lastIndexOf('-');
+    List<Part> all = new ArrayList<>();
+    all.add(new Part(SECTION, section));
+    if (venue.areaOf(object) >= 0) {
+      all.add(new Part(SECTION, label));
+    } else if (dash > 0) {
+      all.add(new Part(ROW, rest.substring(0, dash)));
+    }
+    all.add(new Part(SEAT, rest.substring(dash + 1)));
+    return all;
+  }
+}
