@@ -210,14 +210,14 @@ class OwnCodesTest {
       sheet.value(0, 1, "Gültig bis");
       sheet.value(1, 0, 17);
       sheet.style(1, 0).format("00000").set();
-      sheet.value(1, 1, LocalDate.of(2031, 2, 1));
+      sheet.value(1, 1, LocalDate.of(2099, 2, 1));
       sheet.style(1, 1).format("d/m/yyyy").set();
     }
 
     succeeded(bring(bytes.toByteArray()));
 
     assertThat(tried("00017")).isEqualTo("valid");
-    assertThat(table()).contains("2031-02-02T00:00:00Z");
+    assertThat(table()).contains("2099-02-02T00:00:00Z");
   }
 
   @Test
