@@ -12,7 +12,6 @@ import { javaSources, modules } from './sources.mjs';
  * @typedef {ReturnType<typeof planGate>} Plan
  */
 
-const SEED = 1;
 const OPTIONAL_BATCH_SECONDS = 120;
 
 /** The names of more sources than this do not fit in one argument. */
@@ -121,15 +120,15 @@ async function run(plan, runner) {
   };
   /** @param {Row[]} rows */
   const classes = async (rows) => {
-    const outcomes = rows.length === 0 ? [] : await runner.classes(rows, SEED);
+    const outcomes = rows.length === 0 ? [] : await runner.classes(rows);
     failed.push(...outcomes.filter(({ ok }) => !ok).map(({ row }) => row.name));
   };
 
   const lint = lintOptions(plan.lintSources);
-  const built = await step('mvn test, with lint', plan.seconds.unit + plan.seconds.lint, () => runner.maven(['test', ...lint], SEED))
+  const built = await step('mvn test, with lint', plan.seconds.unit + plan.seconds.lint, () => runner.maven(['test', ...lint]))
     && await step('packages', plan.seconds.package, () => runner.package(lint));
   if (built) {
-    await step('scripts', plan.seconds.scripts, () => runner.scripts(SEED));
+    await step('scripts', plan.seconds.scripts, () => runner.scripts());
     await stage('fixed set, new and changed classes', plan.seconds.fixed + plan.seconds.changed, async () => {
       const mandatory = [...plan.fixed, ...plan.changed];
       await classes(mandatory.filter(({ test }) => !test?.long));

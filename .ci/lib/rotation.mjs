@@ -50,8 +50,8 @@ await main(async () => {
   if (selected.includes(packages) || !isBuilt()) {
     console.log(`== ${minutes(elapsed())} build`);
     // Any output would recreate the log in a folder that Maven is deleting, and fail the clean.
-    const cleaned = await runner.maven(['clean', '--quiet'], 1);
-    const compiled = cleaned.ok ? await runner.maven(['test', '-DskipTests'], 1) : cleaned;
+    const cleaned = await runner.maven(['clean', '--quiet']);
+    const compiled = cleaned.ok ? await runner.maven(['test', '-DskipTests']) : cleaned;
     const built = compiled.ok ? await runner.package(['-Dseatkeeper.coverage.skip']) : compiled;
     record([{ row: packages, ...built }], 1);
     if (!built.ok) {

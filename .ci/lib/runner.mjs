@@ -42,18 +42,19 @@ export class Runner {
   /**
    * Runs a command. Prints all that it says, except Maven's routine lines.
    * @param {string[]} words
-   * @param {number} seed
+   * @param {number} [seed] the tests' first seed; without one they use their default, as in a contributor's `mvn test`
    * @param {string} folder
    * @returns {Promise<Outcome>}
    */
   async command(words, seed, folder = '.') {
     expireReports();
     const start = Date.now();
-    const env = { ...process.env, SEATKEEPER_FIRST_SEED: String(seed) };
+    // An undefined value also removes a seed that the caller's shell has exported.
+    const env = { ...process.env, SEATKEEPER_FIRST_SEED: seed?.toString() };
     const child = spawn('sh', ['-c', 'exec "$@" 2>&1', 'sh', ...words], { cwd: folder, env, detached: true, stdio: ['ignore', 'pipe', 'inherit'] });
     let errors = false;
     this.#child = child;
-    log(`$ SEATKEEPER_FIRST_SEED=${seed} ${words.join(' ')}`);
+    log(`$ ${seed === undefined ? '' : `SEATKEEPER_FIRST_SEED=${seed} `}${words.join(' ')}`);
     createInterface({ input: child.stdout }).on('line', (raw) => {
       const line = stripVTControlCharacters(raw);
       log(line);
@@ -79,7 +80,7 @@ export class Runner {
   /**
    * Maven goes on after a failed test, so that one run shows the failures of all modules.
    * @param {string[]} words
-   * @param {number} seed
+   * @param {number} [seed]
    * @param {string} [folder]
    */
   maven(words, seed, folder) {
@@ -88,7 +89,7 @@ export class Runner {
 
   /**
    * Runs the checks of everything that is not Java.
-   * @param {number} seed
+   * @param {number} [seed]
    */
   scripts(seed) {
     return this.command(['.ci/check-scripts'], seed);
@@ -99,13 +100,13 @@ export class Runner {
    * @param {string[]} options
    */
   package(options) {
-    return this.maven(['verify', '-Pafter-test', '-DskipITs', ...options], 1);
+    return this.maven(['verify', '-Pafter-test', '-DskipITs', ...options]);
   }
 
   /**
    * Runs integration tests on the built packages, one module at a time.
    * @param {import('./sources.mjs').TestClass[]} tests of one tier
-   * @param {number} seed
+   * @param {number} [seed]
    * @param {string} method if only one is to run
    * @param {string[]} options
    */
@@ -122,7 +123,7 @@ export class Runner {
 
   /**
    * @param {Row[]} rows test classes of one tier
-   * @param {number} seed
+   * @param {number} [seed]
    * @returns {Promise<RowOutcome[]>}
    */
   async classes(rows, seed) {

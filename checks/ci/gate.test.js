@@ -6,7 +6,7 @@ import { Project } from './project.js';
 
 const CHART = 'deployment-tests/ChartTest';
 
-it('should run mvn test, the packages and the fixed set with a fixed seed', async (test) => {
+it('should run mvn test, the packages and the fixed set with their default seeds', async (test) => {
   const project = new Project(test, [CHART]);
 
   const { status, output } = await project.run('gate');
@@ -14,10 +14,18 @@ it('should run mvn test, the packages and the fixed set with a fixed seed', asyn
   const calls = project.calls();
   assert.equal(status, 0, output);
   assert.equal(calls.length, 3);
-  assert.match(calls[0], /^1 .* test$/);
-  assert.match(calls[1], /^1 .* verify .*-DskipITs/);
-  assert.match(calls[2], new RegExp(`^1 .*-Dit.test=${FIXED_SET.map((row) => row.split('/')[1])} `));
+  assert.match(calls[0], /^default .* test$/);
+  assert.match(calls[1], /^default .* verify .*-DskipITs/);
+  assert.match(calls[2], new RegExp(`^default .*-Dit.test=${FIXED_SET.map((row) => row.split('/')[1])} `));
   assert.ok(output.includes(`\n${FIXED_SET.length} passed, 0 failed, 0 skipped\n`), output);
+});
+
+it('should ignore a seed that the shell has exported', async (test) => {
+  const project = new Project(test);
+
+  await project.run('gate', [], { variables: { SEATKEEPER_FIRST_SEED: '123' } });
+
+  assert.deepEqual(project.calls().map((call) => call.split(' ')[0]), ['default', 'default', 'default']);
 });
 
 for (const fate of ['FAILS', 'CRASHES']) {

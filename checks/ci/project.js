@@ -13,7 +13,7 @@ const MODULES = ['engine/replication', 'verification/simulation', 'node/runtime'
 /** A word in a class's source decides what becomes of it. */
 const MAVEN = `#!/bin/sh
 mkdir -p target
-echo "$SEATKEEPER_FIRST_SEED $*" >>calls
+echo "\${SEATKEEPER_FIRST_SEED-default} $*" >>calls
 for word; do
   case $word in
     -Dit.test=*) classes=$(echo "\${word#*=}" | sed 's/#.*//' | tr , ' ') ;;
@@ -110,8 +110,8 @@ export class Project {
   }
 
   /** Runs gate or rotation, as if `elapsed` seconds had already passed. */
-  async run(program, words = [], { elapsed = 0, interruptAt } = {}) {
-    const env = { ...process.env, PATH: `${this.folder}/bin:${process.env.PATH}`, CI_SETUP_SECONDS: String(elapsed) };
+  async run(program, words = [], { elapsed = 0, interruptAt, variables } = {}) {
+    const env = { ...process.env, ...variables, PATH: `${this.folder}/bin:${process.env.PATH}`, CI_SETUP_SECONDS: String(elapsed) };
     const child = spawn('node', [fileURLToPath(new URL(`../../.ci/lib/${program}.mjs`, import.meta.url)), ...words], { cwd: this.folder, env });
     let output = '';
     [child.stdout, child.stderr].forEach((stream) => stream.on('data', (text) => {

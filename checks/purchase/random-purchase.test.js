@@ -1,4 +1,5 @@
 // Buyers who do anything in two tabs, on a network that comes and goes. SEATKEEPER_SEED runs a failure again.
+// Seeds start at 1, as those of TestSeed.java do, unless the CI rotation sets SEATKEEPER_FIRST_SEED.
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
 import { Browser, STATES, buyChosen } from './browser.js';
@@ -60,7 +61,7 @@ async function buy(seed) {
 
 it('should take only the steps that the states name, and end with every paid order shown once', async () => {
   const asked = process.env.SEATKEEPER_SEED;
-  const first = Number(asked ?? process.env.SEATKEEPER_FIRST_SEED ?? Math.floor(Math.random() * 2 ** 31));
+  const first = Number(asked ?? process.env.SEATKEEPER_FIRST_SEED ?? 1);
   console.log(`seeds from ${first}`);
   for (let seed = first; seed < first + (asked ? 1 : BUYERS); seed++) {
     const { node, tabs } = await buy(seed);

@@ -75,6 +75,21 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!maven.test.skip</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.seatkeeper</groupId>
+          <artifactId>seatkeeper-test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
     <!-- Every build that runs tests. The launcher's builds run none and need nothing of this. -->
     <profile>
       <id>coverage</id>

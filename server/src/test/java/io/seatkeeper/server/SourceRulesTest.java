@@ -71,11 +71,22 @@ class SourceRulesTest {
   private static final Pattern GIVEN_BACK =
       Pattern.compile("new ServerSocket\\(0[^{;]*\\{[^;{}]*getLocalPort\\(\\)[^;{}]*;\\s*\\}");
 
-  /** A seed that differs from run to run, whatever CI asks for. */
+  /**
+   * Random numbers that differ from run to run, or a second reader of the requested seed. UUIDs and
+   * {@code SecureRandom} are allowed, because tests use them only for unique names and secret keys.
+   */
   private static final Pattern OWN_SEED =
       Pattern.compile(
-          "new (?:Splittable)?Random\\((?:\\)|System\\.)|(?i:seed)"
-              + " =[^;]*System\\.(?:nanoTime|current)");
+          String.join(
+              "|",
+              "new (?:java\\.util\\.)?(?:Splittable)?Random\\(\\s*(?:\\)|System\\.)",
+              "\\b(?:Splittable)?Random::new",
+              "\\bThreadLocalRandom\\b|Math(?:\\.|::)random\\b",
+              "\\bRandomGenerator\\.(?:getDefault|of)\\(",
+              "new SecureRandom\\(\\)\\s*\\.(?:next(?!Bytes)|ints|longs|doubles)",
+              "\\bshuffle\\((?:[^,()]|\\([^()]*\\))*\\)",
+              "(?i:seed) =[^;]*(?:System\\.(?:nanoTime|current)|\\.now\\(|randomUUID)",
+              "\"(?:seatkeeper\\.seed|SEATKEEPER_FIRST_SEED)\""));
 
   /** Tags that {@code .ci/lib/sources.mjs} would misread: grouped, computed, or inherited. */
   private static final Pattern INDIRECT_TAG =
@@ -190,9 +201,41 @@ class SourceRulesTest {
 
   @Test
   void shouldTakeRandomSeedsFromTestSeed() {
-    assertThat(sources("src/test/java"))
-        .allSatisfy(
-            source -> assertThat(read(source)).as("%s", source).doesNotContainPattern(OWN_SEED));
+    List<Path> all = new ArrayList<>(sources("src/test/java"));
+    sources("src/main/java").stream()
+        .filter(source -> names(source).contains("testsupport"))
+        .forEach(all::add);
+    List<String> draws = new ArrayList<>();
+    for (Path source : all) {
+      String file = String.valueOf(source.getFileName());
+      if (!file.equals("SourceRulesTest.java")) {
+        OWN_SEED.matcher(read(source)).results().forEach(it -> draws.add(file + ": " + it.group()));
+      }
+    }
+
+    assertThat(draws)
+        .containsExactly(
+            "TestSeed.java: \"SEATKEEPER_FIRST_SEED\"", "TestSeed.java: \"seatkeeper.seed\"");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new Random().nextInt(9)",
+        "new java.util.SplittableRandom()",
+        "new Random(System.nanoTime())",
+        "Stream.generate(Random::new)",
+        "ThreadLocalRandom.current()",
+        "Math.random()",
+        "RandomGenerator.getDefault()",
+        "new SecureRandom().nextLong()",
+        "Collections.shuffle(hall.seats());",
+        "long seed = Instant.now().toEpochMilli();",
+        "Long.getLong(\"seatkeeper.seed\")",
+        "System.getenv(\"SEATKEEPER_FIRST_SEED\")"
+      })
+  void shouldRecogniseADrawThatBypassesTestSeed(String code) {
+    assertThat(code).containsPattern(OWN_SEED);
   }
 
   @Test

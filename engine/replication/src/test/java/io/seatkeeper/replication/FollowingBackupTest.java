@@ -64,7 +64,7 @@ final class FollowingBackupTest {
 
   @Test
   void shouldGoBackToEveryMomentOfASale() throws Exception {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     TreeMap<Long, Long> hashes = new TreeMap<>();
     try (Node node = open("sells");

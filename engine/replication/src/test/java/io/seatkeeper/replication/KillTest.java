@@ -50,7 +50,7 @@ class KillTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path temporary;
 
-  private final long seed = TestSeed.orRandom();
+  private final long seed = TestSeed.first();
   private final Random random = new Random(seed);
   private final List<String> broken = new CopyOnWriteArrayList<>();
   private final List<Map<Integer, Boolean>> acknowledged = new ArrayList<>();

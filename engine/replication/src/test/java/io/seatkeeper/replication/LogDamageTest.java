@@ -48,7 +48,7 @@ class LogDamageTest {
 
   @Test
   void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     byte[] original = Files.readAllBytes(segment);
     int written = writtenBytes(original);

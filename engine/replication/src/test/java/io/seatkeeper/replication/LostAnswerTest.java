@@ -85,7 +85,7 @@ final class LostAnswerTest {
 
   @Test
   void shouldSellOnWheneverConnectionsAreReplaced() throws IOException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int sale = 0; sale < SALES; sale++) {
       long next = division(leader).getRaftLog().getNextIndex();

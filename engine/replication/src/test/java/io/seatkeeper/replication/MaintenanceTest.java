@@ -35,7 +35,7 @@ final class MaintenanceTest {
   private static final String SHARD = "s1";
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
-  private final long seed = TestSeed.orRandom();
+  private final long seed = TestSeed.first();
   private final Random random = new Random(seed);
   private final Set<String> sold = new ConcurrentSkipListSet<>();
   private final Map<Integer, Path> oldDisks = new HashMap<>();

@@ -49,7 +49,7 @@ class SnapshotDamageTest {
 
   @Test
   void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     int length = (int) Files.size(newest);
     for (int round = 0; round < 50; round++) {

@@ -67,7 +67,7 @@ class BasketMoneyTest {
   @Started private static Browser browser;
   @Started private static RunningServer server;
 
-  private final long seed = TestSeed.orRandom();
+  private final long seed = TestSeed.first();
   private final Random random = new Random(seed);
 
   @ParameterizedTest

@@ -107,7 +107,7 @@ class GrowingClusterTest {
     }
     Path history = folder.resolve("history");
     OnSaleOptions fans =
-        new OnSaleOptions(urls, "tour", secretKey(), 20, 800, 500, 8, TestSeed.orRandom(), history);
+        new OnSaleOptions(urls, "tour", secretKey(), 20, 800, 500, 8, TestSeed.first(), history);
 
     try (MultiEventLoadRun tour = MultiEventLoadRun.open(fans, List.of("tour"));
         ClusterSetup operator = new ClusterSetup(configOf(first))) {

@@ -48,7 +48,7 @@ final class LoneSeatAgreementTest {
 
   @Test
   void shouldAgreeAboutEveryChoice() {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     Show show = pages.show("'purchaseLimit':0,'refuseLoneSeats':true");
     try (PageVisitor buyer = show.visit(Look.DARK)) {

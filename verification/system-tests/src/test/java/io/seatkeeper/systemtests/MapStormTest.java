@@ -125,7 +125,7 @@ class MapStormTest {
 
   @Test
   void shouldShowAfterAStormWhatANewcomerSees() {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     System.out.println("[map] storm: -Dseatkeeper.seed=" + seed);
     SeatStorm storm = new SeatStorm(server, "storm", seats(), List.of("GA1", "GA2"), seed);
     List<Watcher> watchers =

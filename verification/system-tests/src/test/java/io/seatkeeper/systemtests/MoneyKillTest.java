@@ -43,7 +43,7 @@ class MoneyKillTest {
   private static final String SECRET = "sk_test_standin";
   private static final int KILLS = Integer.getInteger("seatkeeper.kills", 2);
   private static final int ORDERS = Integer.getInteger("seatkeeper.orders", 200);
-  private static final long SEED = TestSeed.orElse(19);
+  private static final long SEED = TestSeed.first();
 
   /** Of so many orders of the show that is called off, one is paid through the stand-in. */
   private static final int CARD_EVERY = 10;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Timeout(300)
 class RehearsalTest {
-  private static final long SEED = TestSeed.orElse(1);
+  private static final long SEED = TestSeed.first();
   private static final long SECONDS = Long.getLong("seconds", 40);
   private static final Duration PATIENCE = Duration.ofSeconds(SECONDS + 220);
 

@@ -9,6 +9,7 @@ import io.seatkeeper.systemtests.lab.LoopbackClient;
 import io.seatkeeper.systemtests.lab.LoopbackClient.Heard;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testsupport.Repository;
+import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,11 +19,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -62,6 +64,7 @@ class SharedAddressTest {
   private final ExecutorService people = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicInteger tooOften = new AtomicInteger();
   private final AtomicInteger busy = new AtomicInteger();
+  private final Random random = new Random(TestSeed.first());
   private final int port = FreePort.any();
   private Program node;
   private String publicKey;
@@ -160,7 +163,7 @@ class SharedAddressTest {
           people.submit(
               () -> {
                 doors.await();
-                Thread.sleep(ThreadLocalRandom.current().nextInt(ARRIVAL_MILLIS));
+                Thread.sleep(random.nextInt(ARRIVAL_MILLIS));
                 long beganNanos = System.nanoTime();
                 buy(from);
                 return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos);
@@ -198,7 +201,7 @@ class SharedAddressTest {
   /** Asks until it is done, as patiently as the page. */
   private String insist(LoopbackClient browser, String method, String path, String key, String json)
       throws Exception {
-    String idempotencyKey = "b-" + ThreadLocalRandom.current().nextLong();
+    String idempotencyKey = "b-" + UUID.randomUUID();
     for (long ownMillis = 500; ; ownMillis *= 2) {
       Heard heard = browser.ask(method, path, key, json, idempotencyKey);
       if (heard.status() / 100 == 2) {
@@ -208,7 +211,7 @@ class SharedAddressTest {
         throw new AssertionError(method + " " + path + ": " + heard);
       }
       (heard.status() == 429 ? tooOften : busy).incrementAndGet();
-      double spread = 1 + ThreadLocalRandom.current().nextDouble() / 2;
+      double spread = 1 + random.nextDouble() / 2;
       Thread.sleep((long) (Math.max(ownMillis, 1000L * heard.retrySeconds()) * spread));
     }
   }

@@ -1,31 +1,46 @@
 package io.seatkeeper.testsupport;
 
-import java.util.Random;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepetitionInfo;
 
 /**
- * The seed of a randomised test, or the first of its seeds. {@code -Dseatkeeper.seed} replays one
- * seed. {@code SEATKEEPER_FIRST_SEED} moves all tests to other seeds without shortening any: the CI
- * gate always sets it to 1, and the rotation draws a new one for each run.
+ * The seeds of randomised tests. They start at 1 unless others are requested, so a contributor's
+ * {@code mvn test} and the CI gate test the same cases.
+ *
+ * <p>{@code SEATKEEPER_FIRST_SEED} moves all tests to other seeds without shortening any; the CI
+ * rotation sets it to a new number for each run. {@code -Dseatkeeper.seed} replays one seed.
  */
 public final class TestSeed {
+  private static final String VARIABLE = "SEATKEEPER_FIRST_SEED";
+  private static final String PROPERTY = "seatkeeper.seed";
+  private static final long DEFAULT = 1;
+
   private TestSeed() {}
 
-  /** The requested seed, or else a random one. */
-  public static long orRandom() {
-    return orElse(new Random().nextInt(1_000_000_000));
+  /** The seed of a test, or the first of its seeds. */
+  public static long first() {
+    return first(System.getProperty(PROPERTY), System.getenv(VARIABLE));
   }
 
-  /**
-   * A different seed for each repetition of a test. The first repetition gets the requested one.
-   */
-  public static long orRandom(RepetitionInfo repetition) {
-    return orRandom() + repetition.getCurrentRepetition() - 1;
+  static long first(@Nullable String replayed, @Nullable String moved) {
+    String requested = replayed == null ? moved : replayed;
+    return requested == null ? DEFAULT : Long.parseLong(requested);
   }
 
-  /** The requested seed, or else the given one. */
-  public static long orElse(long usual) {
-    String first = System.getenv("SEATKEEPER_FIRST_SEED");
-    return Long.getLong("seatkeeper.seed", first == null ? usual : Long.parseLong(first));
+  /** A different seed for each repetition of a test, starting with {@link #first()}. */
+  public static long of(RepetitionInfo repetition) {
+    return first() + repetition.getCurrentRepetition() - 1;
+  }
+
+  /** How many seeds a test runs: as many as usual, or one in a replay. */
+  public static int count(int usual) {
+    return System.getProperty(PROPERTY) == null ? usual : 1;
+  }
+
+  /** Consecutive seeds, starting with {@link #first()}. A replay has only that one. */
+  public static LongStream series(int usual) {
+    long first = first();
+    return LongStream.range(first, first + count(usual));
   }
 }

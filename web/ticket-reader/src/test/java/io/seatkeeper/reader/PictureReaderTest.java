@@ -8,6 +8,7 @@ import com.google.zxing.WriterException;
 import com.google.zxing.common.BitMatrix;
 import com.google.zxing.qrcode.QRCodeWriter;
 import com.google.zxing.qrcode.decoder.ErrorCorrectionLevel;
+import io.seatkeeper.testsupport.TestSeed;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class PictureReaderTest {
   private static final String CODE = "1" + "0123456789".repeat(20);
   private static final int SIDE = 480;
-  private static final long SEED = 1;
+  private static final long SEED = TestSeed.first();
 
   @Test
   void shouldReadATicketsCode() throws WriterException {

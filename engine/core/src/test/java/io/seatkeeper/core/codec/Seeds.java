@@ -1,11 +1,10 @@
 package io.seatkeeper.core.codec;
 
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.Random;
 
 /** Runs a property over many seeds and names the one that breaks it. */
 public final class Seeds {
-  private static final String PROPERTY = "seatkeeper.seed";
-
   private Seeds() {}
 
   /** What must hold for every seed. */
@@ -13,12 +12,9 @@ public final class Seeds {
     void check(Random random) throws Exception;
   }
 
-  /** Checks a property for seeds 1 to {@code seeds}, or for the one that is asked for. */
+  /** Checks a property for so many seeds of {@link TestSeed}. */
   public static void each(Class<?> test, int seeds, Property property) {
-    Long asked = Long.getLong(PROPERTY);
-    long first = asked == null ? 1 : asked;
-    long last = asked == null ? seeds : asked;
-    for (long seed = first; seed <= last; seed++) {
+    for (long seed : TestSeed.series(seeds).toArray()) {
       try {
         property.check(new Random(seed));
       } catch (Exception | AssertionError e) {
@@ -27,9 +23,7 @@ public final class Seeds {
                 + seed
                 + " breaks it; replay with: mvn -pl engine/core -am test -Dtest="
                 + test.getSimpleName()
-                + " -D"
-                + PROPERTY
-                + "="
+                + " -Dseatkeeper.seed="
                 + seed,
             e);
       }

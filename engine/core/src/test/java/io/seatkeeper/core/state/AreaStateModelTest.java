@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,11 +47,8 @@ class AreaStateModelTest {
   private int[] channels = {0};
   private int[] capacities = {12};
 
-  static List<Long> seeds() {
-    Long asked = Long.getLong("seatkeeper.seed");
-    return asked == null
-        ? new Random(9).longs(SEEDS, 0, 1_000_000).boxed().toList()
-        : List.of(asked);
+  static LongStream seeds() {
+    return TestSeed.series(SEEDS);
   }
 
   @ParameterizedTest(name = "-Dseatkeeper.seed={0}")

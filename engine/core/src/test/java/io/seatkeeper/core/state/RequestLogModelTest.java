@@ -11,10 +11,12 @@ import io.seatkeeper.core.outcome.Outcome.ObjectsHeld;
 import io.seatkeeper.core.outcome.Outcome.OrderCancelled;
 import io.seatkeeper.core.outcome.Outcome.TokenExtended;
 import io.seatkeeper.core.outcome.Outcome.WorkspaceCreated;
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,11 +38,8 @@ class RequestLogModelTest {
   private long nextKey = 1;
   private long now = 1000;
 
-  static List<Long> seeds() {
-    Long asked = Long.getLong("seatkeeper.seed");
-    return asked == null
-        ? new Random(7).longs(SEEDS, 0, 1_000_000).boxed().toList()
-        : List.of(asked);
+  static LongStream seeds() {
+    return TestSeed.series(SEEDS);
   }
 
   @ParameterizedTest(name = "-Dseatkeeper.seed={0}")

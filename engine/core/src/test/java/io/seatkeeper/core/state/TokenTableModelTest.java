@@ -3,6 +3,7 @@ package io.seatkeeper.core.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.hash.StateHash;
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,11 +46,8 @@ class TokenTableModelTest {
   private final Map<Long, Model> model = new TreeMap<>();
   private long nextToken = -40;
 
-  static List<Long> seeds() {
-    Long asked = Long.getLong("seatkeeper.seed");
-    return asked == null
-        ? new Random(8).longs(SEEDS, 0, 1_000_000).boxed().toList()
-        : List.of(asked);
+  static LongStream seeds() {
+    return TestSeed.series(SEEDS);
   }
 
   @ParameterizedTest(name = "-Dseatkeeper.seed={0}")

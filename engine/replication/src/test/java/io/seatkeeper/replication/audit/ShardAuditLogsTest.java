@@ -200,7 +200,7 @@ class ShardAuditLogsTest {
 
   @Test
   void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int flip = 0; flip < FLIPS; flip++) {
       Path file = segments().get(random.nextInt(segments().size()));

@@ -118,7 +118,7 @@ final class PlacementPlannerTest {
   @Test
   @Tag("integration")
   void shouldConvergeOnTheBestFaultToleranceAndNeverLowerIt() {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (int run = 0; run < SEEDS; run++) {
       long seed = first + run;
       assertThatCode(() -> disturb(new SplittableRandom(seed)))

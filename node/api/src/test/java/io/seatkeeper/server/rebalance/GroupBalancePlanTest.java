@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class GroupBalancePlanTest {
   @Test
   void shouldSpreadTheGroupsOfOneShardToWithinTheLargestGroup() {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (long seed = first; seed < first + 200; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int shards = random.nextInt(2, 9);

@@ -10,6 +10,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.testsupport.Repository;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,7 @@ class DrawingSchemaTest {
 
   @Test
   void shouldDescribeWrittenHousesWithOddNames() throws IOException {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed : TestSeed.series(SEEDS).toArray()) {
       if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success house) {
         assertThat(faults(written(house))).as("seed %d", seed).isEmpty();
       }

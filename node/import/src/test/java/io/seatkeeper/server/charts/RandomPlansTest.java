@@ -15,7 +15,7 @@ class RandomPlansTest {
 
   @Test
   void shouldGiveEachSeatItsPrintedLabels() {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (long seed = first; seed < first + PLANS; seed++) {
       RandomPlan plan = new RandomPlan(new SplittableRandom(seed));
 

@@ -128,7 +128,7 @@ class SeatListQuestionsTest {
   /** Every second list has only invented headings, the others a random half. */
   @Test
   void shouldImportInventedWordsExactlyOrAskOneAnswerableQuestion() {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (long seed = first; seed < first + LISTS; seed++) {
       Random random = new Random(seed);
       InventedWords words = new InventedWords(random);

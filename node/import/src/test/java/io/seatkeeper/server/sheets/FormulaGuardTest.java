@@ -21,7 +21,7 @@ class FormulaGuardTest {
 
   @Test
   void shouldRestoreAnyText() {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int round = 0; round < 50_000; round++) {
       StringBuilder text = new StringBuilder();

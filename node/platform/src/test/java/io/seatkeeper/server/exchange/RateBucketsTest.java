@@ -2,10 +2,12 @@ package io.seatkeeper.server.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Rates, at given times. */
 class RateBucketsTest {
@@ -81,8 +83,12 @@ class RateBucketsTest {
     assertThat(buckets.tryAcquire("a", late + 10 * SECOND)).isZero();
   }
 
+  static LongStream seeds() {
+    return TestSeed.series(5);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5})
+  @MethodSource("seeds")
   void shouldNeverLetMorePassThanBurstAndRateAllow(long seed) {
     Random random = new Random(seed);
     long now = 0;

@@ -3,6 +3,7 @@ package io.seatkeeper.server.exchange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.AdaptiveAdmission.Completion;
+import io.seatkeeper.testsupport.TestSeed;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UpstreamQueueTest {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1000 * MILLI;
-  private static final long SEED = 7;
+  private static final long SEED = TestSeed.first();
 
   @ParameterizedTest(name = "{0} buyers, {1} requests a second, tokens of {2} ms")
   @CsvSource({"8000, 2000, 2000", "8000, 5000, 2000", "20000, 3000, 2000"})
@@ -26,7 +27,7 @@ class UpstreamQueueTest {
     int bookings = sale.run(30);
 
     // A purchase takes three requests, and admission rejects up to two more for each.
-    assertThat(bookings / 30).isGreaterThan(perSecond / 10);
+    assertThat(bookings / 30).as("seed %d", SEED).isGreaterThan(perSecond / 10);
   }
 
   @Test

@@ -40,7 +40,7 @@ class FuzzTest {
 
   private static final long INPUTS = SHORT ? 10_000 : Long.MAX_VALUE;
   private static final long LEAST_INPUTS = 1_000;
-  private static final long SEED = Long.getLong("seatkeeper.fuzz.seed", TestSeed.orElse(1));
+  private static final long SEED = Long.getLong("seatkeeper.fuzz.seed", TestSeed.first());
   private static final @Nullable String INPUT = System.getProperty("seatkeeper.fuzz.input");
   private static final int AT_A_TIME = 2;
 

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 @Tag("integration")
 class LiveFeedLoadTest {
-  private static final long SEED = TestSeed.orRandom();
+  private static final long SEED = TestSeed.first();
   private static final String REPLAY =
       "replay with: JAVA_TOOL_OPTIONS=-Dseatkeeper.seed=" + SEED + " ./try LiveFeedLoadTest";
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(1)
 class ApiModelTest {
 
-  private static final long FIRST_SEED = TestSeed.orRandom();
+  private static final long FIRST_SEED = TestSeed.first();
   private static final int MAX_COVERING_SCENARIOS = 40;
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);

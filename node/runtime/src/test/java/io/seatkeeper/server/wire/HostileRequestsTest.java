@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(2)
 @Tag("integration")
 class HostileRequestsTest {
-  private static final long SEED = TestSeed.orElse(1);
+  private static final long SEED = TestSeed.first();
   private static final int REQUESTS = Integer.getInteger("seatkeeper.requests", 7000);
   private static final Set<String> CODES =
       Stream.concat(

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("integration")
 class OfflinePaymentWalkTest {
-  private static final long SEED = TestSeed.orElse(1);
+  private static final long SEED = TestSeed.first();
   private static final int WALKS = 2_000;
   private static final Set<OrderState> ENDS =
       Set.of(

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dseatkeeper.seed} chooses other walks.
  */
 class PaymentWalkTest {
-  private static final long SEED = TestSeed.orElse(1);
+  private static final long SEED = TestSeed.first();
   private static final int WALKS = 3_000;
   private static final Card CARD = new Card("4242424242424242");
 

@@ -18,10 +18,8 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("integration")
 class SimulatedClusterTest {
-  private static final long FIRST = TestSeed.orElse(1);
-  private static final int SEEDS =
-      Integer.getInteger(
-          "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 24 : 1);
+  private static final long FIRST = TestSeed.first();
+  private static final int SEEDS = Integer.getInteger("seatkeeper.seeds", TestSeed.count(24));
   private static final Options SHORT = new Options(2000, 3, 200);
 
   @Test

@@ -17,10 +17,8 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class EngineModelTest {
   private static final int COMMANDS = Integer.getInteger("seatkeeper.commands", 2000);
-  private static final long FIRST = TestSeed.orElse(1);
-  private static final int SEEDS =
-      Integer.getInteger(
-          "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 24 : 1);
+  private static final long FIRST = TestSeed.first();
+  private static final int SEEDS = Integer.getInteger("seatkeeper.seeds", TestSeed.count(24));
 
   /** An order that was confirmed is asked for again while its token has another open. */
   private static final long ASKED_FOR_AGAIN = 1811;

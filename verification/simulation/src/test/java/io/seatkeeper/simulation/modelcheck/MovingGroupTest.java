@@ -25,10 +25,8 @@ import org.junit.jupiter.api.Test;
 @Tag("integration")
 class MovingGroupTest {
   private static final int COMMANDS = Integer.getInteger("seatkeeper.commands", 1000);
-  private static final long FIRST = TestSeed.orElse(1);
-  private static final int SEEDS =
-      Integer.getInteger(
-          "seatkeeper.seeds", System.getProperty("seatkeeper.seed") == null ? 12 : 1);
+  private static final long FIRST = TestSeed.first();
+  private static final int SEEDS = Integer.getInteger("seatkeeper.seeds", TestSeed.count(12));
   private static final int SABOTAGED_SEEDS = 3;
 
   @Test

@@ -29,7 +29,7 @@ class CellModelTest {
 
   @Test
   void shouldGiveTheSameAnswersAsOneCell(@TempDir Path directory) throws IOException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     long end = seed + Integer.getInteger("seatkeeper.model.seeds", 1);
     Map<Long, String> faults = new TreeMap<>();
     while (seed < end) {

@@ -53,7 +53,7 @@ class PaymentModelTest {
   @Timeout(3600)
   void shouldEndEveryCapturedPaymentInTicketsOrARefund(@TempDir Path directory)
       throws IOException, InterruptedException {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     long end = first + Integer.getInteger("seatkeeper.model.seeds", 20);
     for (long batch = Math.floorDiv(first, BATCH); batch * BATCH < end; batch++) {
       try (PaymentCluster cluster = new PaymentCluster(directory.resolve("batch-" + batch))) {

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("integration")
 class StripeWalkTest {
-  private static final long SEED = TestSeed.orElse(1);
+  private static final long SEED = TestSeed.first();
   private static final int WALKS = Integer.getInteger("seatkeeper.walks", 150);
   private static final int TOTAL = 5000;
   private static final List<FakeStripeCard> CARDS = List.of(FakeStripeCard.values());

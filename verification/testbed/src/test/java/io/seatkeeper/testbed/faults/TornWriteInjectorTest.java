@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.storage.LogVerifier;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,7 +24,7 @@ class TornWriteInjectorTest {
 
   @Test
   void shouldTearOnlyWhatStandsBehindTheLastWholeEntry() throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : TestSeed.series(SEEDS).toArray()) {
       SplittableRandom random = new SplittableRandom(seed);
       Path log = log(random.nextInt(40), random);
       LogVerifier.VerifiedLog before = LogVerifier.verify(directory());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class SearchAgainstNaiveTest {
   private static final int HISTORIES = Integer.getInteger("seatkeeper.histories", 3_000);
-  private static final long SEED = TestSeed.orElse(1);
+  private static final long SEED = TestSeed.first();
 
   @TempDir private Path folder;
 

@@ -46,7 +46,7 @@ class PaletteTest {
         Files.readString(Repository.path("web/pages/src/main/resources/page/base/page.css"));
     List<String> backgrounds =
         BACKGROUND.matcher(css).results().map(each -> each.group(1)).distinct().toList();
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     IntStream colors =
         IntStream.concat(
             IntStream.of(0xffff00, 0xffffff, 0, 0x777777, 0x0000ff, 0x000010, 0xffffef),

@@ -40,7 +40,7 @@ class TaxSumTest {
 
   @RepeatedTest(200)
   void shouldAddUpToWhatIsPaid(RepetitionInfo repetition) {
-    long seed = TestSeed.orRandom(repetition);
+    long seed = TestSeed.of(repetition);
     SplittableRandom random = new SplittableRandom(seed);
     List<TaxedPriceComponent> charges = charges(random);
 
@@ -64,7 +64,7 @@ class TaxSumTest {
 
   @RepeatedTest(200)
   void shouldGetBackTheNetPriceThatWasTyped(RepetitionInfo repetition) {
-    long seed = TestSeed.orRandom(repetition);
+    long seed = TestSeed.of(repetition);
     SplittableRandom random = new SplittableRandom(seed);
     TaxRate rate = TaxRate.of(PERCENTS.get(random.nextInt(PERCENTS.size())), "");
     long net = random.nextLong(10_000_000);

@@ -20,7 +20,7 @@ class QrMasksTest {
   @ParameterizedTest
   @ValueSource(strings = {"0123456789", "0", "https://tickets.example.org/door#AZaz09-_"})
   void shouldEncodeExactlyAsTheLibraryDoes(String alphabet) throws WriterException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int code = 0; code < CODES; code++) {
       StringBuilder text = new StringBuilder();
@@ -34,7 +34,7 @@ class QrMasksTest {
 
   @Test
   void shouldEncodeTicketsAsTheLibraryDoesBeforeAndAfterTheTableIsBuilt() throws WriterException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int code = 0; code < QrMasks.TICKETS_BEFORE_TABLE + CODES; code++) {
       StringBuilder text = new StringBuilder("1");

@@ -57,7 +57,7 @@ class CsvTableTest {
   @ParameterizedTest
   @ValueSource(chars = {',', ';', '\t'})
   void shouldYieldNoFormulaWhenSplitAt(char separator) throws IOException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int round = 0; round < 2_000; round++) {
       String[] cells = randomCells(random, "'\"=+-@;,\t\r\n a");
@@ -80,7 +80,7 @@ class CsvTableTest {
   /** Without white space, which an import collapses in any file. */
   @Test
   void shouldBeImportedWithTheSameCells() throws IOException {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     for (int round = 0; round < 2_000; round++) {
       String[] cells = randomCells(random, "''\"=+-@;;,|at");

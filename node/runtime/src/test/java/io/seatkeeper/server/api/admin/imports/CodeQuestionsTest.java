@@ -109,7 +109,7 @@ class CodeQuestionsTest {
   /** Every second list keeps the heading of its codes, so that only values can raise a question. */
   @Test
   void shouldImportInventedWordsExactlyOrAskOneAnswerableQuestion() {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (long seed = first; seed < first + LISTS; seed++) {
       Random random = new Random(seed);
       InventedWords words = new InventedWords(random);

@@ -73,7 +73,7 @@ class ExportStylesTest {
   @ParameterizedTest
   @EnumSource
   void shouldImportAKnownLayoutExactlyAfterAtMostOneQuestion(ExportStyle style) {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     Audience audience = Audience.of(style, new Random(seed));
     String export = plainExport(audience);
     TestShop shop = newEvent();
@@ -91,7 +91,7 @@ class ExportStylesTest {
   @ParameterizedTest
   @EnumSource
   void shouldImportAnAudienceExactlyOrAsk(ExportStyle style) {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (long seed = first; seed < first + AUDIENCES; seed++) {
       Random random = new Random(seed);
       Audience audience = Audience.of(style, random);
@@ -125,7 +125,7 @@ class ExportStylesTest {
   @ParameterizedTest
   @EnumSource
   void shouldImportInventedWordsExactlyOrAskOneAnswerableQuestion(ExportStyle style) {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (long seed = first; seed < first + AUDIENCES; seed++) {
       Random random = new Random(seed);
       // Answers are remembered by their headings, so no two styles may invent the same ones.

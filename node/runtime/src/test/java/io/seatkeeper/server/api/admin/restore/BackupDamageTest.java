@@ -102,7 +102,7 @@ class BackupDamageTest {
 
   @Test
   void shouldRestoreEverythingOrReportTheLoss() throws Exception {
-    long first = TestSeed.orRandom();
+    long first = TestSeed.first();
     for (long seed = first; seed < first + Integer.getInteger("seatkeeper.seeds", 60); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Sample sample = SAMPLES.get(random.nextInt(SAMPLES.size()));

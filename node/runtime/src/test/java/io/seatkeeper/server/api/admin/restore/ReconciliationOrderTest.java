@@ -42,7 +42,7 @@ class ReconciliationOrderTest {
 
   @BeforeEach
   void open(RepetitionInfo repetition) throws IOException {
-    seed = TestSeed.orRandom(repetition);
+    seed = TestSeed.of(repetition);
     random = new Random(seed);
     standing = seed % 2 == 0;
     scene = new RestoreFixture(directory);

@@ -129,7 +129,7 @@ class BuyerIndexTest {
 
   @Test
   void shouldLeaveNoTraceOfErasedBuyersInItsFiles() {
-    long seed = TestSeed.orRandom();
+    long seed = TestSeed.first();
     List<Integer> all = new ArrayList<>(IntStream.range(0, BUYERS).boxed().toList());
     change(all, number -> store(number, name(number)));
     Until.holds("all are on disk", () -> onDisk().containsAll(traces(all)));

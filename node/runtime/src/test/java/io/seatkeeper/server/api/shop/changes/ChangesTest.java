@@ -161,7 +161,7 @@ class ChangesTest {
 
   @Test
   void shouldTellEachChangeOnceAndInOrderWhileEventsMove() throws InterruptedException {
-    long seed = TestSeed.orElse(1);
+    long seed = TestSeed.first();
     Random random = new Random(seed);
     List<String> events = List.of("one", "two", "three");
     events.forEach(server::createEvent);

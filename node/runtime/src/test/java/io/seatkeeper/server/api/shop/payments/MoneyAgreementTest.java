@@ -34,7 +34,7 @@ class MoneyAgreementTest {
 
   @Started private static TestServer server;
 
-  private final long seed = TestSeed.orRandom();
+  private final long seed = TestSeed.first();
   private final Random random = new Random(seed);
 
   /** What an event's money must be, in minor units, kept by hand. */

@@ -28,7 +28,7 @@ class ReceiptAgreementTest {
 
   @Started private static TestServer server;
 
-  private final long seed = TestSeed.orRandom();
+  private final long seed = TestSeed.first();
   private final Random random = new Random(seed);
   private final List<String> free = new ArrayList<>();
 

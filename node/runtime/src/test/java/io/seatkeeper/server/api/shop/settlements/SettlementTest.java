@@ -213,7 +213,7 @@ class SettlementTest {
 
   @RepeatedTest(4)
   void shouldAgreeWithReceiptsAndTillsToTheCent(RepetitionInfo repetition) {
-    long seed = TestSeed.orRandom(repetition);
+    long seed = TestSeed.of(repetition);
     Random random = new Random(seed);
     for (int seat = 1; seat < 16; seat += 2) {
       sellAndChange(random, "Stalls-" + (seat < 8 ? "A-" : "B-"), seat % 8);
