@@ -4,6 +4,7 @@ import io.seatkeeper.server.cells.PlanWords;
 import io.seatkeeper.server.plans.SpreadsheetSeatPlanRow.Cell;
 import io.seatkeeper.server.plans.SpreadsheetSeatPlanRow.Role;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -88,6 +89,7 @@ final class PlanLabelSeries {
     boolean hasMarks = row.has(Role.MARK);
     List<Cell> numbers = row.cells(Role.SEAT);
     List<Candidate> candidates = new ArrayList<>();
+    Set<String> textsBefore = new HashSet<>();
     int numbersBefore = 0;
     int seatsBefore = 0;
     int seatsInBlock = 0;
@@ -106,8 +108,10 @@ final class PlanLabelSeries {
           cell.isNumbered()
               && (hasMarks ? cell.role() == Role.TEXT : isSeat)
               && (cell.isPlainNumber() || (!hasRival && !cell.accessible()));
-      // Some seats do not fit, and a repeated label may, so the count is a range.
-      int minCount = seatsBefore < numbersBefore ? seatsBefore - 1 : seatsBefore;
+      // Some seats do not fit, and a label may, as the first 2 in 6 4 2 2 1 does. So the count is a
+      // range, unless all numbers fit and differ.
+      boolean mayCountLabel = seatsBefore < numbersBefore || textsBefore.size() < numbersBefore;
+      int minCount = mayCountLabel ? seatsBefore - 1 : seatsBefore;
       boolean isCount =
           cell.number() >= minCount && cell.number() <= Math.max(seatsBefore, numbersBefore);
       boolean isTotal = isNumber && seatsBefore > 1 && (isCount || cell.number() == seatsInBlock);
@@ -115,7 +119,10 @@ final class PlanLabelSeries {
         candidates.add(new Candidate(row, at, cell, band, fits, isTotal, hasRival && !isName));
       }
       boolean counts = fits || cell.role() == Role.MARK;
-      numbersBefore += isSeat ? 1 : 0;
+      if (isSeat) {
+        numbersBefore++;
+        textsBefore.add(cell.text());
+      }
       seatsBefore += counts ? 1 : 0;
       seatsInBlock = counts ? seatsInBlock + 1 : 0;
     }

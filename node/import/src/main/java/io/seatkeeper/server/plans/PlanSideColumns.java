@@ -158,7 +158,7 @@ final class PlanSideColumns {
     // In 5 3 1 2 4, the last seat is such a count, too.
     if (totalled.size() > 1
         && 4L * totalled.size() >= 3 * (named > 0 ? named : rows.size())
-        && !totalled.stream().allMatch(row -> mayEndWithSeat(row.seats()))) {
+        && !totalled.stream().allMatch(PlanSideColumns::mayEndWithSeat)) {
       for (SpreadsheetSeatPlanRow row : totalled) {
         Cell total = row.seats().getLast();
         row.setRole(total::equals, Role.SKIPPED);
@@ -173,10 +173,26 @@ final class PlanSideColumns {
         && seats.getLast().number() == seats.size() - 1;
   }
 
-  private static boolean mayEndWithSeat(List<Cell> seats) {
+  private static boolean mayEndWithSeat(SpreadsheetSeatPlanRow row) {
+    List<Cell> seats = row.seats();
     Cell last = seats.getLast();
     List<Cell> before = seats.subList(0, seats.size() - 1);
     return last.continues(before.getLast())
-        && before.stream().noneMatch(seat -> seat.text().equals(last.text()));
+        && before.stream().noneMatch(seat -> seat.text().equals(last.text()))
+        && (last.touches(before.getLast()) || mayFollowAisle(row, seats));
+  }
+
+  /**
+   * A seat beyond an aisle counts on in the same direction, and stands before the label that ends
+   * its row. So 15 after 14 and 16 is a total.
+   */
+  private static boolean mayFollowAisle(SpreadsheetSeatPlanRow row, List<Cell> seats) {
+    Cell last = seats.getLast();
+    Cell previous = seats.get(seats.size() - 2);
+    boolean wasRising = previous.number() > seats.get(seats.size() - 3).number();
+    return wasRising == (last.number() > previous.number())
+        && row.cells(Role.ROW_LABEL).stream()
+            .noneMatch(
+                label -> label.column() > previous.column() && label.column() < last.column());
   }
 }

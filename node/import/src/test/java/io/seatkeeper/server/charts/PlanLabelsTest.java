@@ -144,6 +144,32 @@ class PlanLabelsTest {
     assertThat(Lists.neighbours(imported(plan))).isEqualTo(expected);
   }
 
+  /** With odd seats on one side and even ones on the other, a total is near the last number. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ':',
+      textBlock =
+          """
+          A,3,1,2,4,6,,5/B,5,3,1,2,4,6,8,,7 : A 3 1 2 4 6 | B 5 3 1 2 4 6 8
+          6,4,2,1,3,A,,5/8,6,4,2,1,3,5,B,,7 : A 6 4 2 1 3 | B 8 6 4 2 1 3 5
+          A,7,5,3,1,2,4,,6/B,9,7,5,3,1,2,4,6,,8 : A 7 5 3 1 2 4 | A 6 | B 9 7 5 3 1 2 4 6 | B 8
+          """)
+  void shouldTellATotalFromASeatBeyondAnAisle(String plan, String expected) {
+    assertThat(Lists.neighbours(imported(plan))).isEqualTo(expected);
+  }
+
+  @Test
+  void shouldNotTakeTotalsForLabelsWhereLabelsInTheAisleLookLikeSeats() {
+    String plan =
+        "14,12,10,8,6,4,,1,,2,1,3,5,7,9,11,,,13/,12,10,8,6,4,,2,,2,1,3,5,7,,,,,10"
+            + "/,12,10,8,6,4,,3,,2,1,3,5,7,9,11,,,12/,,10,8,6,4,,4,,2,1,3,5,7,9,11,,,11";
+
+    assertThat(Lists.neighbours(imported(plan)))
+        .isEqualTo(
+            "1 14 12 10 8 6 4 | 1 2 1 3 5 7 9 11 | 2 12 10 8 6 4 | 2 2 1 3 5 7"
+                + " | 3 12 10 8 6 4 | 3 2 1 3 5 7 9 11 | 4 10 8 6 4 | 4 2 1 3 5 7 9 11");
+  }
+
   @Test
   void shouldSayWhichLineGaveTheSeatNumbers() {
     assertThat(imported("STAGE/,5,6,7,8/A,x,x,x,x/B,x,x,x,x").notes())
