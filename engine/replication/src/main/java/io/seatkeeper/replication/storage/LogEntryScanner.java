@@ -82,7 +82,10 @@ final class LogEntryScanner {
         return false;
       }
     }
-    return !isIntactWithOtherLength() && hasEmptySector();
+    // An entry that begins with a sector's last byte loses only that byte with the sector, which
+    // must not be taken for a changed length.
+    boolean lacksFirstSector = isZero(position, Math.min(bytes.length, sectorEnd(position)));
+    return lacksFirstSector || (!isIntactWithOtherLength() && hasEmptySector());
   }
 
   /** Whether the first fields are those of an entry that may follow; cheap. */
@@ -122,13 +125,17 @@ final class LogEntryScanner {
     }
     int end = contentEnd + CHECKSUM_BYTES;
     for (int from = position; from < end; ) {
-      int to = Math.min(end, (from / SECTOR_BYTES + 1) * SECTOR_BYTES);
+      int to = Math.min(end, sectorEnd(from));
       if (isZero(from, to)) {
         return true;
       }
       from = to;
     }
     return false;
+  }
+
+  private static int sectorEnd(int at) {
+    return (at / SECTOR_BYTES + 1) * SECTOR_BYTES;
   }
 
   private boolean isIntact(int at) {

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.faults;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.seatkeeper.replication.storage.LogVerifier;
 import io.seatkeeper.testsupport.TestSeed;
@@ -32,7 +33,8 @@ class TornWriteInjectorTest {
 
       TornWriteInjector.TornEntry torn = TornWriteInjector.tear(folder, random).orElseThrow();
 
-      LogVerifier.VerifiedLog after = LogVerifier.verify(directory());
+      LogVerifier.VerifiedLog after =
+          assertDoesNotThrow(() -> LogVerifier.verify(directory()), "seed " + seed);
       assertThat(after.last()).as("seed %d", seed).isEqualTo(before.last());
       assertThat(after.tornTail())
           .as("seed %d", seed)

@@ -1,0 +1,69 @@
+package io.seatkeeper.replication.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Torn writes and damage in an entry that begins shortly before the end of a sector. */
+class LogEntryScannerTest {
+  private static final int SECTOR_BYTES = 512;
+
+  /** An entry has two bytes for its length and four for its checksum. */
+  private static final int FRAME_BYTES = 6;
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 100})
+  void shouldTakeALastEntryWithoutItsFirstSectorForTorn(int bytesInSector) {
+    int start = SECTOR_BYTES - bytesInSector;
+    byte[] log = log(start, 2);
+    Arrays.fill(log, start, SECTOR_BYTES, (byte) 0);
+
+    assertThat(isSecondEntryTorn(log)).isTrue();
+  }
+
+  @Test
+  void shouldTakeAZeroedByteForDamageIfTheRestOfItsSectorWasWritten() {
+    byte[] log = log(SECTOR_BYTES - 2, 2);
+    log[SECTOR_BYTES - 2] = 0;
+
+    assertThat(isSecondEntryTorn(log)).isFalse();
+  }
+
+  @Test
+  void shouldTakeAMissingFirstSectorForDamageIfAnotherEntryFollows() {
+    byte[] log = log(SECTOR_BYTES - 1, 3);
+    log[SECTOR_BYTES - 1] = 0;
+
+    assertThat(isSecondEntryTorn(log)).isFalse();
+  }
+
+  private static boolean isSecondEntryTorn(byte[] log) {
+    LogEntryScanner scanner = new LogEntryScanner(log);
+    assertThat(scanner.nextEntry(0)).isTrue();
+    assertThat(scanner.nextEntry(1)).isFalse();
+    return scanner.isTorn(1);
+  }
+
+  /** A segment of equally long entries, of which the second begins at the given byte. */
+  private static byte[] log(int secondStart, int entries) {
+    ByteBuffer log = ByteBuffer.allocate(4 * SECTOR_BYTES).put(LogEntryScanner.HEADER);
+    int length = secondStart - log.position() - FRAME_BYTES;
+    for (int index = 0; index < entries; index++) {
+      int start = log.position();
+      byte[] content = new byte[length];
+      Arrays.fill(content, (byte) 'x');
+      // The Protobuf fields for term 1 and the index.
+      ByteBuffer.wrap(content).put(new byte[] {8, 1, 16, (byte) index});
+      log.put((byte) (length | 0x80)).put((byte) (length >> 7)).put(content);
+      CRC32C checksum = new CRC32C();
+      checksum.update(log.array(), start, log.position() - start);
+      log.putInt((int) checksum.getValue());
+    }
+    return log.array();
+  }
+}
