@@ -127,6 +127,9 @@
     <!-- For modules whose tests never wait. Their unit tests end before C2 has repaid its CPU time. -->
     <seatkeeper.tests.cpu-bound-jvm>-XX:TieredStopAtLevel=1 -XX:+UseParallelGC -XX:ReservedCodeCacheSize=256m</seatkeeper.tests.cpu-bound-jvm>
 
+    <!-- Unit tests get the same time zone and locale on every machine, so that they give a contributor the result that they give CI. -->
+    <seatkeeper.tests.region>-Duser.timezone=UTC -Duser.language=en -Duser.country=US</seatkeeper.tests.region>
+
     <!-- More options for integration tests. CI moves their temporary directory to a file system in memory. -->
     <seatkeeper.tests.temp>${java.io.tmpdir}</seatkeeper.tests.temp>
     <seatkeeper.tests.integration-jvm>"-Djava.io.tmpdir=${seatkeeper.tests.temp}"</seatkeeper.tests.integration-jvm>
@@ -812,7 +815,7 @@
             </execution>
           </executions>
           <configuration>
-            <argLine>${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
+            <argLine>${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} ${seatkeeper.tests.region} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
             <excludedGroups>${seatkeeper.tests.not-unit}</excludedGroups>
             <redirectTestOutputToFile>${seatkeeper.tests.quiet}</redirectTestOutputToFile>
             <statelessTestsetInfoReporter implementation="org.apache.maven.plugin.surefire.extensions.SurefireStatelessTestsetInfoReporter">

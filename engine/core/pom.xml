@@ -68,7 +68,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{seatkeeper.coverage.agent} ${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
+          <argLine>@{seatkeeper.coverage.agent} ${seatkeeper.jvm.options} ${seatkeeper.tests.jvm} ${seatkeeper.tests.region} -XX:+EnableDynamicAgentLoading -Djava.awt.headless=true</argLine>
         </configuration>
       </plugin>
     </plugins>
@@ -185,7 +185,7 @@
         <seatkeeper.coverage.skip>true</seatkeeper.coverage.skip>
       </properties>
     </profile>
-    <!-- mvn -Pmutation -pl engine/core verify: how many small faults in the engine and its state core's own tests notice (docs/internals/testing.md). -->
+    <!-- mvn -Pmutation -pl engine/core -am verify: how many small faults in the engine and its state core's own tests notice (docs/internals/testing.md). -->
     <profile>
       <id>mutation</id>
       <build>
