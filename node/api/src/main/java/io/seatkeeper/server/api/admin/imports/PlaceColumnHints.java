@@ -283,13 +283,12 @@ final class PlaceColumnHints {
     }
     for (int at = 0; at < sample.size(); at++) {
       String name = text(sample.get(at), column.column(), kind);
-      // Beside seats such as B2, which name their own row, a column of letters is something else.
-      boolean applies =
-          kind == SECTION
-              || cells(trial.columns, sample.get(at), SEAT).allMatch(SeatRangeCell::isNumber);
-      if (applies
-          && !name.isEmpty()
-          && trial.places.get(at).stream().anyMatch(object -> !labels.isIn(object, kind, name))) {
+      // Beside a seat that names its own section or row, as B2 does, the column is something else.
+      String seat = cells(trial.columns, sample.get(at), SEAT).findFirst().orElse("");
+      if (!name.isEmpty()
+          && trial.places.get(at).stream()
+              .filter(object -> labels.omits(seat, kind, object))
+              .anyMatch(object -> !labels.isIn(object, kind, name))) {
         return true;
       }
     }

@@ -50,6 +50,15 @@ final class VenueLabelParts {
     return split(object).contains(new Part(kind, name.toLowerCase(Locale.ROOT)));
   }
 
+  /** Whether a text leaves out the section or row of an object that has one. */
+  boolean omits(String text, ImportColumnKind kind, int object) {
+    List<Part> own = split(object).stream().filter(part -> part.kind == kind).toList();
+    return !own.isEmpty()
+        && own.stream()
+            .noneMatch(
+                part -> part.text.isEmpty() || wordsOf(text).containsAll(wordsOf(part.text)));
+  }
+
   private Set<String> collectWords(ImportColumnKind kind) {
     return (kind == SEAT ? Stream.of(SECTION, ROW, SEAT) : Stream.of(kind))
         .flatMap(each -> partsOf(each).stream())

@@ -194,6 +194,7 @@ class PlaceColumnsTest {
         "Name,?,Row,Seat|One,Stalls,A,1|Two,Stalls,A,2",
         "Name,?,Seat|One,Stalls,Stalls-A-1|Two,Stalls,Stalls-A-2",
         "Name,?,Row,Seat|One,B,A,1|Two,B,A,2",
+        "Name,?,Seat|One,Floor,Stalls-A-1|Two,Floor,Stalls-A-2",
         "Name,?,Seat|One,B,A1|Two,B,A2",
         "Name,Row,Seat,?|One,A,1,7|Two,A,2,7"
       })
