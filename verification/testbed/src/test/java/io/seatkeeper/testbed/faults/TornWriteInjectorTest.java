@@ -2,8 +2,10 @@ package io.seatkeeper.testbed.faults;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.seatkeeper.replication.storage.LogVerifier;
+import io.seatkeeper.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -23,7 +25,7 @@ class TornWriteInjectorTest {
 
   @Test
   void shouldTearOnlyWhatStandsBehindTheLastWholeEntry() throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : TestSeed.series(SEEDS).toArray()) {
       SplittableRandom random = new SplittableRandom(seed);
       Path log = log(random.nextInt(40), random);
       LogVerifier.VerifiedLog before = LogVerifier.verify(directory());
@@ -31,7 +33,8 @@ class TornWriteInjectorTest {
 
       TornWriteInjector.TornEntry torn = TornWriteInjector.tear(folder, random).orElseThrow();
 
-      LogVerifier.VerifiedLog after = LogVerifier.verify(directory());
+      LogVerifier.VerifiedLog after =
+          assertDoesNotThrow(() -> LogVerifier.verify(directory()), "seed " + seed);
       assertThat(after.last()).as("seed %d", seed).isEqualTo(before.last());
       assertThat(after.tornTail())
           .as("seed %d", seed)
