@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
       "1:rejected, or no node responds; the message says why",
       "2:invalid usage"
     })
-final class FeatureVersionCommand extends AdminCommand.Subcommand {
+public final class FeatureVersionCommand extends AdminCommand.Subcommand {
   @Option(names = "--switch", description = "Switches every shard that is at an older version.")
   private boolean switches;
 
@@ -57,6 +57,11 @@ final class FeatureVersionCommand extends AdminCommand.Subcommand {
           }
           return ExitCode.OK;
         });
+  }
+
+  /** The last part of an upgrade: switches to the newest version that all nodes support. */
+  public static void switchToCommonVersion(ClusterSetup setup, Consumer<String> progress) {
+    switchAll(setup, maxCommonVersion(setup.hellos()), progress);
   }
 
   /** Switches every shard that is at an older version. */

@@ -272,8 +272,7 @@ final class UpgradeCommand implements Callable<Integer> {
   static void finishUpgrade(ClusterSetup operator, boolean finish) {
     try {
       if (finish) {
-        int known = FeatureVersionCommand.maxCommonVersion(operator.hellos());
-        FeatureVersionCommand.switchAll(operator, known, System.out::println);
+        FeatureVersionCommand.switchToCommonVersion(operator, System.out::println);
       } else {
         List<PeerStatus> nodes = operator.hellos();
         adviseToSwitch(nodes);

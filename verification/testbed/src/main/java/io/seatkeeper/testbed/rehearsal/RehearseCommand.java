@@ -119,7 +119,7 @@ public final class RehearseCommand implements Callable<Integer> {
       paramLabel = "JAR",
       description = {
         "Starts with another build and upgrades the cluster to this one during the sale, as 'admin"
-            + " upgrade' does. No faults are injected unless --faults names some.",
+            + " upgrade --finish' does. No faults are injected unless --faults names some.",
         "Set --seconds high enough for the upgrade to finish."
       })
   private @Nullable Path upgradeFrom;

@@ -1,8 +1,11 @@
 package io.seatkeeper.testbed.rehearsal;
 
 import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.cli.ClusterUpgradeTarget;
 import io.seatkeeper.server.cli.Configuration;
+import io.seatkeeper.server.cli.FeatureVersionCommand;
 import io.seatkeeper.server.cli.LocalClusterFleet;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.ProgramClasspath;
@@ -16,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** An upgrade during a rehearsal, performed as {@code admin upgrade} does it. */
+/** An upgrade during a rehearsal, performed as {@code admin upgrade --finish} does it. */
 final class RehearsedUpgrade implements Rehearsal.OperatorAction {
   private static final long READY_MILLIS = 90_000;
   private static final long WATCH_MILLIS = 3_000;
@@ -53,12 +56,26 @@ final class RehearsedUpgrade implements Rehearsal.OperatorAction {
           RollingUpgrade.run(
               new ClusterUpgradeTarget(operator, urls, new LocalClusterFleet(nodes)),
               new RollingUpgrade.Options(target.classPath(), READY_MILLIS, WATCH_MILLIS),
-              line -> System.out.println("        " + line));
+              RehearsedUpgrade::printProgress);
       report = result;
       return result.result() == UpgradeReport.Result.UPGRADED
-          ? ""
+          ? switchFeatureVersion(operator)
           : "The upgrade was " + result.result().label() + ". " + result.reason();
     }
+  }
+
+  /** Returns why it failed, or an empty text. */
+  private static String switchFeatureVersion(ClusterSetup operator) {
+    try {
+      FeatureVersionCommand.switchToCommonVersion(operator, RehearsedUpgrade::printProgress);
+      return "";
+    } catch (PeerUnreachableException | PeerRefusedException e) {
+      return "The feature version was not switched. " + e.getMessage();
+    }
+  }
+
+  private static void printProgress(String line) {
+    System.out.println("        " + line);
   }
 
   /** A rehearsal's report with what came of the upgrade, where there was one. */
