@@ -76,7 +76,7 @@ public final class StartupIntegrityCheck {
               + ".");
     }
     if (log.tornTail() != null) {
-      log.tornTail().truncate();
+      log.tornTail().repair();
     }
     LogVerifier.makeDurable(logDirectory);
     return log.first();

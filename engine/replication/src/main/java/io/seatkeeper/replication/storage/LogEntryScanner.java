@@ -88,6 +88,25 @@ final class LogEntryScanner {
     return lacksFirstSector || (!isIntactWithOtherLength() && hasEmptySector());
   }
 
+  /**
+   * Steps over an entry that is whole but for a first byte of zero, and puts that byte back into
+   * the array. The checksum says which it was.
+   */
+  boolean nextEntryWithFirstByteRestored(long index) {
+    int start = position;
+    if (start >= bytes.length || bytes[start] != 0) {
+      return false;
+    }
+    for (int value = 1; value < 256; value++) {
+      bytes[start] = (byte) value;
+      if (nextEntry(index)) {
+        return true;
+      }
+    }
+    bytes[start] = 0;
+    return false;
+  }
+
   /** Whether the first fields are those of an entry that may follow; cheap. */
   private boolean beginsLaterEntry(int at, long index) {
     if (bytes[at] == 0 || !readLength(at) || contentEnd > bytes.length - CHECKSUM_BYTES) {

@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.storage;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,8 +56,49 @@ public final class LogVerifier {
    * @param position where it begins
    */
   public record TornTail(Path file, long position) {
-    /** Removes it, so that the log ends with its last whole entry. */
-    public void truncate() throws IOException {
+    /** Makes the log end with a whole entry, by completing this one or else by removing it. */
+    public void repair() throws IOException {
+      if (!complete()) {
+        truncate();
+      }
+    }
+
+    /**
+     * An entry that lacks only its first byte may as well have been acknowledged and then damaged.
+     * Keeping it is right in both cases.
+     */
+    private boolean complete() throws IOException {
+      byte[] bytes = Files.readAllBytes(file);
+      LogEntryScanner scanner = new LogEntryScanner(bytes);
+      List<Segment> own = new ArrayList<>();
+      addSegment(own, file);
+      long index = own.getFirst().start();
+      while (scanner.nextEntry(index)) {
+        index++;
+      }
+      if (!scanner.nextEntryWithFirstByteRestored(index) || !isReadable(scanner.content())) {
+        return false;
+      }
+      LOGGER.warn(
+          "{} lacks the first byte of its last entry, at {}; restoring it.", file, position);
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        // Part of a further entry may follow.
+        channel.truncate(scanner.position());
+        channel.write(ByteBuffer.wrap(bytes, Math.toIntExact(position), 1), position);
+        channel.force(true);
+      }
+      return true;
+    }
+
+    private static boolean isReadable(byte[] content) {
+      try {
+        return LogEntryProto.parseFrom(content).getTerm() > 0;
+      } catch (InvalidProtocolBufferException _) {
+        return false;
+      }
+    }
+
+    private void truncate() throws IOException {
       LOGGER.warn(
           "{} ends at byte {} with a partial entry that was being written when the node died. It"
               + " was never acknowledged; truncating it.",

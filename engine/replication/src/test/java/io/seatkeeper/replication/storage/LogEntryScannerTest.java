@@ -1,11 +1,16 @@
 package io.seatkeeper.replication.storage;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,6 +47,33 @@ class LogEntryScannerTest {
     assertThat(isSecondEntryTorn(log)).isFalse();
   }
 
+  /** The entry may have been acknowledged before the byte was damaged. */
+  @Test
+  void shouldKeepALastEntryThatLacksOnlyItsFirstByte(@TempDir Path folder) throws IOException {
+    byte[] whole = log(SECTOR_BYTES - 1, 2);
+    byte[] log = whole.clone();
+    log[SECTOR_BYTES - 1] = 0;
+
+    assertThat(lastIndexAfterRepair(folder, log)).isEqualTo(1);
+    assertThat(whole).startsWith(Files.readAllBytes(folder.resolve("log_inprogress_0")));
+  }
+
+  @Test
+  void shouldRemoveALastEntryThatLacksMore(@TempDir Path folder) throws IOException {
+    byte[] log = log(SECTOR_BYTES - 3, 2);
+    Arrays.fill(log, SECTOR_BYTES - 3, SECTOR_BYTES, (byte) 0);
+
+    assertThat(lastIndexAfterRepair(folder, log)).isZero();
+  }
+
+  private static long lastIndexAfterRepair(Path folder, byte[] log) throws IOException {
+    Files.write(folder.resolve("log_inprogress_0"), log);
+    requireNonNull(LogVerifier.verify(folder).tornTail()).repair();
+    LogVerifier.VerifiedLog repaired = LogVerifier.verify(folder);
+    assertThat(repaired.tornTail()).isNull();
+    return repaired.last();
+  }
+
   private static boolean isSecondEntryTorn(byte[] log) {
     LogEntryScanner scanner = new LogEntryScanner(log);
     assertThat(scanner.nextEntry(0)).isTrue();
@@ -57,8 +89,10 @@ class LogEntryScannerTest {
       int start = log.position();
       byte[] content = new byte[length];
       Arrays.fill(content, (byte) 'x');
-      // The Protobuf fields for term 1 and the index.
-      ByteBuffer.wrap(content).put(new byte[] {8, 1, 16, (byte) index});
+      // The Protobuf fields for term 1 and the index, and an unknown one with the remaining bytes.
+      int rest = length - 7;
+      ByteBuffer.wrap(content)
+          .put(new byte[] {8, 1, 16, (byte) index, 122, (byte) (rest | 0x80), (byte) (rest >> 7)});
       log.put((byte) (length | 0x80)).put((byte) (length >> 7)).put(content);
       CRC32C checksum = new CRC32C();
       checksum.update(log.array(), start, log.position() - start);
