@@ -155,10 +155,11 @@ final class PlanSideColumns {
     List<SpreadsheetSeatPlanRow> totalled =
         rows.stream().filter(row -> endsWithCount(row.seats())).toList();
     long named = rows.stream().filter(PlanRowLabels::isNamed).count();
+    boolean labelsEndRows = totalled.stream().noneMatch(PlanSideColumns::hasLabelInAisle);
     // In 5 3 1 2 4, the last seat is such a count, too.
     if (totalled.size() > 1
         && 4L * totalled.size() >= 3 * (named > 0 ? named : rows.size())
-        && !totalled.stream().allMatch(PlanSideColumns::mayEndWithSeat)) {
+        && !totalled.stream().allMatch(row -> mayEndWithSeat(row, labelsEndRows))) {
       for (SpreadsheetSeatPlanRow row : totalled) {
         Cell total = row.seats().getLast();
         row.setRole(total::equals, Role.SKIPPED);
@@ -173,26 +174,36 @@ final class PlanSideColumns {
         && seats.getLast().number() == seats.size() - 1;
   }
 
-  private static boolean mayEndWithSeat(SpreadsheetSeatPlanRow row) {
+  private static boolean mayEndWithSeat(SpreadsheetSeatPlanRow row, boolean labelsEndRows) {
     List<Cell> seats = row.seats();
     Cell last = seats.getLast();
     List<Cell> before = seats.subList(0, seats.size() - 1);
     return last.continues(before.getLast())
         && before.stream().noneMatch(seat -> seat.text().equals(last.text()))
-        && (last.touches(before.getLast()) || mayFollowAisle(row, seats));
+        && (last.touches(before.getLast())
+            || (mayFollowAisle(seats)
+                && !(labelsEndRows && hasLabelBetween(row, before.getLast(), last))));
   }
 
   /**
-   * A seat beyond an aisle counts on in the same direction, and stands before the label that ends
-   * its row. So 15 after 14 and 16 is a total.
+   * A seat beyond an aisle counts on in the same direction, unless the row turns there from odd to
+   * even seats or back, as in 3 1 2 and 4 2 1 3. So 15 after 14 and 16 is a total.
    */
-  private static boolean mayFollowAisle(SpreadsheetSeatPlanRow row, List<Cell> seats) {
-    Cell last = seats.getLast();
-    Cell previous = seats.get(seats.size() - 2);
-    boolean wasRising = previous.number() > seats.get(seats.size() - 3).number();
-    return wasRising == (last.number() > previous.number())
-        && row.cells(Role.ROW_LABEL).stream()
-            .noneMatch(
-                label -> label.column() > previous.column() && label.column() < last.column());
+  private static boolean mayFollowAisle(List<Cell> seats) {
+    int last = seats.getLast().number();
+    int previous = seats.get(seats.size() - 2).number();
+    boolean wasRising = previous > seats.get(seats.size() - 3).number();
+    return wasRising == (last > previous) || previous == 1 || last == previous + 2;
+  }
+
+  /** The last number is left out, because it may be a total. */
+  private static boolean hasLabelInAisle(SpreadsheetSeatPlanRow row) {
+    List<Cell> seats = row.seats();
+    return hasLabelBetween(row, seats.getFirst(), seats.get(seats.size() - 2));
+  }
+
+  private static boolean hasLabelBetween(SpreadsheetSeatPlanRow row, Cell left, Cell right) {
+    return row.cells(Role.ROW_LABEL).stream()
+        .anyMatch(label -> label.column() > left.column() && label.column() < right.column());
   }
 }

@@ -153,6 +153,10 @@ class PlanLabelsTest {
           A,3,1,2,4,6,,5/B,5,3,1,2,4,6,8,,7 : A 3 1 2 4 6 | B 5 3 1 2 4 6 8
           6,4,2,1,3,A,,5/8,6,4,2,1,3,5,B,,7 : A 6 4 2 1 3 | B 8 6 4 2 1 3 5
           A,7,5,3,1,2,4,,6/B,9,7,5,3,1,2,4,6,,8 : A 7 5 3 1 2 4 | A 6 | B 9 7 5 3 1 2 4 6 | B 8
+          A,3,1,,2/B,5,3,1,,2,4/C,7,5,3,1,,2,4,6 : A 3 1 | A 2 | B 5 3 1 | B 2 4 | C 7 5 3 1 | C 2 4 6
+          ,,3,1,A,2/,5,3,1,B,2,4/7,5,3,1,C,2,4,6 : A 3 1 | A 2 | B 5 3 1 | B 2 4 | C 7 5 3 1 | C 2 4 6
+          A,4,2,1,,3/B,6,4,2,1,3,,5 : A 4 2 1 | A 3 | B 6 4 2 1 3 | B 5
+          A,1,3,5,2,,4/B,1,3,5,7,2,4,,6 : A 1 3 5 2 | A 4 | B 1 3 5 7 2 4 | B 6
           """)
   void shouldTellATotalFromASeatBeyondAnAisle(String plan, String expected) {
     assertThat(Lists.neighbours(imported(plan))).isEqualTo(expected);

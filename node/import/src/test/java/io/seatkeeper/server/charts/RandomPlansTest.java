@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.testsupport.TestSeed;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,38 @@ class RandomPlansTest {
       assertThat(Lists.runs(((Success) result).venue()).stream().flatMap(List::stream).sorted())
           .as("seed %d%n%s", seed, plan.csv())
           .isEqualTo(plan.labels().stream().sorted().toList());
+    }
+  }
+
+  /** With one more odd seat than even ones, each row's last number counts the seats before it. */
+  @Test
+  void shouldKeepTheLastSeatsOfAFanOfOddAndEvenSeats() {
+    long first = TestSeed.first();
+    for (long seed = first; seed < first + PLANS; seed++) {
+      SplittableRandom random = new SplittableRandom(seed);
+      boolean hasLabelsInAisle = random.nextBoolean();
+      int rows = random.nextInt(3, 9);
+      int evens = random.nextInt(1, 4);
+      int widest = evens + rows;
+      StringBuilder plan = new StringBuilder();
+      List<String> labels = new ArrayList<>();
+      for (char row = 'A'; row < 'A' + rows; row++, evens++) {
+        plan.append(hasLabelsInAisle ? "" : row).append(",".repeat(widest - evens));
+        for (int seat = 2 * evens + 1; seat > 0; seat -= 2) {
+          plan.append(seat).append(',');
+          labels.add(row + "-" + seat);
+        }
+        plan.append(hasLabelsInAisle ? row : "");
+        for (int seat = 2; seat <= 2 * evens; seat += 2) {
+          plan.append(',').append(seat);
+          labels.add(row + "-" + seat);
+        }
+        plan.append('\n');
+      }
+
+      assertThat(Lists.runs(Lists.imported(plan.toString()).venue()).stream().flatMap(List::stream))
+          .as("seed %d%n%s", seed, plan)
+          .containsExactlyInAnyOrderElementsOf(labels);
     }
   }
 }
