@@ -179,6 +179,33 @@ class BroughtListsTest {
     clerk.assertContent(422);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldBookThePlacesThatItProposesForUnknownHeadings(boolean onAPhone) throws IOException {
+    enter(onAPhone ? Look.PHONE : Look.LIGHT, "places-" + onAPhone, "orders");
+    clerk.click("#guests");
+    choose(
+        (onAPhone ? "Nro" : "Järj.")
+            + """
+            ,Name,Katsomo,Rivi,Paikka,Status
+            1,One,Stalls,A,7,refunded
+            2,Two,Stalls,A,7,paid
+            3,Three,Stalls,A,8,paid
+            """);
+    clerk.awaitText("2 tickets would be booked.");
+    clerk.find("#meaning-5").scrollIntoViewIfNeeded();
+    clerk.checkLayout("a question about places on a " + (onAPhone ? "phone" : "desktop"));
+    assertThat(clerk.find("#meaning-5").inputValue()).isEqualTo("seat");
+
+    clerk.click("#confirm-columns");
+    clerk.click("#book");
+
+    clerk.awaitText("2 orders were booked.");
+    assertThat(server.get("/v1/events/places-" + onAPhone + "/attendees.csv"))
+        .contains("Stalls-A-7", "Stalls-A-8");
+    clerk.assertContent(422);
+  }
+
   @Test
   void shouldLetUnpaidRowsBeTickedOneByOne() throws IOException {
     enter(Look.DARK, "unpaid", "orders");

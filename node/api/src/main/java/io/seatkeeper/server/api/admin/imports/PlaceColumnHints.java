@@ -9,6 +9,7 @@ import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.SECTION;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.api.admin.lists.ImportColumnKind;
+import io.seatkeeper.server.api.admin.lists.ListCells;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
@@ -19,6 +20,7 @@ import io.seatkeeper.server.columns.ValueShape;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +28,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -41,6 +45,8 @@ final class PlaceColumnHints {
       List.of(SECTION, ROW, SEAT, FIRST_SEAT, LAST_SEAT);
   private static final SheetRow NO_ROW = new SheetRow(0, List.of());
 
+  private static final int MAX_UNSHARED_ROWS = 4;
+
   // These bound the work for a list of any size.
   private static final int MAX_CANDIDATES = 5;
   private static final int MAX_TRIED_VALUES = 20;
@@ -53,6 +59,7 @@ final class PlaceColumnHints {
       Comparator.comparingInt(Trial::placedRows)
           .thenComparingInt(trial -> trial.columns.size())
           .thenComparing(trial -> trial.has(SEAT) || !trial.has(ROW))
+          .thenComparing(Trial::hasRanges)
           .thenComparing(Trial::hasUsualOrder)
           .thenComparingInt(trial -> -trial.span());
 
@@ -75,6 +82,17 @@ final class PlaceColumnHints {
     boolean hasUsualOrder() {
       List<ImportColumnKind> kinds = List.copyOf(columns.values());
       return kinds.equals(kinds.stream().sorted(Comparator.comparingInt(KINDS::indexOf)).toList());
+    }
+
+    /** Unlike a single number, a range or list of seats can hardly be anything else. */
+    boolean hasRanges() {
+      return places.stream().anyMatch(objects -> objects.size() > 1);
+    }
+
+    boolean standsApart(int column) {
+      return columns.size() > 1
+          && !columns.containsKey(column - 1)
+          && !columns.containsKey(column + 1);
     }
 
     int span() {
@@ -102,30 +120,31 @@ final class PlaceColumnHints {
     SortedMap<Integer, ImportColumnKind> read = new TreeMap<>();
     KINDS.forEach(
         kind -> columnsOf(review, kind.parameterName()).forEach(at -> read.put(at, kind)));
-    Map<ImportColumnKind, List<Integer>> candidates = candidates(review, read);
-    if (candidates.values().stream().allMatch(List::isEmpty)) {
+    Map<ImportColumnKind, List<Integer>> fitting = fittingColumns(review, read);
+    if (fitting.values().stream().allMatch(List::isEmpty)) {
       return;
     }
     List<SheetRow> sample =
         sample(
             review.lines(),
-            Stream.concat(
-                    read.keySet().stream(), candidates.values().stream().flatMap(List::stream))
+            Stream.concat(read.keySet().stream(), fitting.values().stream().flatMap(List::stream))
                 .distinct()
                 .toList());
+    Map<ImportColumnKind, List<Integer>> candidates = nearest(fitting, read.keySet());
 
     Trial asRead = trial(read, sample);
-    Trial best =
-        combinations(read, candidates).stream()
+    List<Trial> trials =
+        Stream.concat(combinations(read, candidates).stream(), neighbours(read, fitting))
+            .distinct()
             .map(columns -> trial(columns, sample))
-            .max(BY_FIT)
-            .orElse(asRead);
-    if (best.places.equals(asRead.places)) {
-      best = asRead;
-    }
-    if (columnsOf(review, COUNT.parameterName()).findAny().isEmpty()) {
-      best = withLastSeat(best, read, candidates.getOrDefault(LAST_SEAT, List.of()), sample);
-    }
+            .filter(trial -> mayReplace(trial, asRead))
+            .toList();
+    Trial best = choose(review, trials, asRead);
+    List<Integer> counts = columnsOf(review, COUNT.parameterName()).boxed().toList();
+    best =
+        counts.isEmpty()
+            ? withLastSeat(review, best, read, fitting.getOrDefault(LAST_SEAT, List.of()), sample)
+            : withFirstSeat(best, read, counts, sample);
     SortedMap<Integer, ImportColumnKind> found = new TreeMap<>(best.columns);
     for (ImportColumnKind kind : List.of(SECTION, ROW)) {
       for (int column : candidates.getOrDefault(kind, List.of())) {
@@ -155,25 +174,112 @@ final class PlaceColumnHints {
     return IntStream.range(0, meanings.size()).filter(at -> meanings.get(at).equals(meaning));
   }
 
+  /**
+   * The label 3-5 becomes three seats beside any number that is taken for a row. So a reading that
+   * places no more rows than the known headings do must at least be in the usual layout.
+   */
+  private static boolean mayReplace(Trial trial, Trial asRead) {
+    return trial.placedRows > asRead.placedRows
+        || (trial.hasUsualOrder() && trial.span() < trial.columns.size());
+  }
+
+  /**
+   * Line numbers never repeat and have no typing errors, so they often place more rows than the
+   * real seats do. They are taken for places only if the other columns fail for most rows.
+   */
+  private static Trial choose(ColumnReview review, List<Trial> trials, Trial asRead) {
+    Map<Integer, Boolean> ascending = new HashMap<>();
+    IntPredicate ascends =
+        column ->
+            !asRead.columns.containsKey(column)
+                && ascending.computeIfAbsent(column, _ -> ascends(review.lines(), column));
+    Trial best = trials.stream().max(BY_FIT).orElse(asRead);
+    Trial unnumbered =
+        trials.stream()
+            .filter(trial -> !usesLineNumbers(trial, review.lines(), ascends))
+            .max(BY_FIT)
+            .orElse(asRead);
+    Trial chosen = 2 * unnumbered.placedRows > best.placedRows ? unnumbered : best;
+    return chosen.placedRows < asRead.placedRows || chosen.places.equals(asRead.places)
+        ? asRead
+        : chosen;
+  }
+
+  private static boolean ascends(List<SheetRow> lines, int column) {
+    return lines.size() > 1
+        && ListCells.parseWhole(lines.getFirst().cell(column)) >= 0
+        && IntStream.range(1, lines.size())
+            .allMatch(
+                at ->
+                    ListCells.parseWhole(lines.get(at).cell(column))
+                        > ListCells.parseWhole(lines.get(at - 1).cell(column)));
+  }
+
+  /**
+   * Seats may ascend too, but they stand beside their row. Rows and sections do so only in a short
+   * list, as guests share them.
+   */
+  private static boolean usesLineNumbers(Trial trial, List<SheetRow> lines, IntPredicate ascends) {
+    return trial.columns.keySet().stream()
+        .filter(ascends::test)
+        .anyMatch(
+            column ->
+                (column == 0 && lines.getFirst().cell(column).equals("1"))
+                    || (trial.columns.get(column) != SEAT && lines.size() > MAX_UNSHARED_ROWS)
+                    || trial.standsApart(column));
+  }
+
   /** A section can take two columns, such as Balcony and Left, so it is always looked for. */
-  private Map<ImportColumnKind, List<Integer>> candidates(
+  private Map<ImportColumnKind, List<Integer>> fittingColumns(
       ColumnReview review, Map<Integer, ImportColumnKind> read) {
-    Map<ImportColumnKind, List<Integer>> candidates = new HashMap<>();
+    Map<ImportColumnKind, List<Integer>> fitting = new EnumMap<>(ImportColumnKind.class);
     for (ImportColumnKind kind : List.of(SECTION, ROW, SEAT, LAST_SEAT)) {
       boolean isRead = read.containsValue(kind) || (kind == SEAT && read.containsValue(FIRST_SEAT));
       if (kind == SECTION || !isRead) {
-        candidates.put(
+        fitting.put(
             kind,
             columnsOf(review, "")
+                .filter(column -> !QuantityHints.isMeasure(review.profile(column)))
                 .filter(column -> fits(kind, review.profile(column)))
                 .boxed()
-                .sorted(Comparator.comparingInt(column -> distance(column, read.keySet())))
-                .limit(MAX_CANDIDATES)
-                .sorted()
                 .toList());
       }
     }
-    return candidates;
+    return fitting;
+  }
+
+  /** The few columns of each kind that are tried in every combination. */
+  private static Map<ImportColumnKind, List<Integer>> nearest(
+      Map<ImportColumnKind, List<Integer>> fitting, Set<Integer> read) {
+    Map<ImportColumnKind, List<Integer>> nearest = new EnumMap<>(fitting);
+    nearest.replaceAll(
+        (_, columns) ->
+            columns.stream()
+                .sorted(Comparator.comparingInt(column -> distance(column, read)))
+                .limit(MAX_CANDIDATES)
+                .sorted()
+                .toList());
+    return nearest;
+  }
+
+  /** Adjacent columns in the usual order are tried wherever they stand in a wide list. */
+  private static Stream<SortedMap<Integer, ImportColumnKind>> neighbours(
+      SortedMap<Integer, ImportColumnKind> read, Map<ImportColumnKind, List<Integer>> fitting) {
+    return fitting.getOrDefault(SEAT, List.of()).stream()
+        .flatMap(
+            seat -> {
+              Map<ImportColumnKind, List<Integer>> beside =
+                  Map.of(
+                      SECTION, within(fitting.getOrDefault(SECTION, List.of()), seat - 2, seat),
+                      ROW, within(fitting.getOrDefault(ROW, List.of()), seat - 1, seat),
+                      SEAT, List.of(seat));
+              return combinations(read, beside).stream()
+                  .filter(columns -> columns.get(seat) == SEAT);
+            });
+  }
+
+  private static List<Integer> within(List<Integer> columns, int from, int before) {
+    return IntStream.range(from, before).boxed().filter(columns::contains).toList();
   }
 
   private static int distance(int column, Set<Integer> others) {
@@ -196,7 +302,7 @@ final class PlaceColumnHints {
       return SeatRangeCell.isNumber(text) && labels.has(SEAT, text);
     }
     if (kind != SEAT) {
-      return labels.hasWordsOf(kind, text);
+      return labels.hasWordsOf(kind, text) || (kind == ROW && labels.hasSectionAndRow(text));
     }
     List<String> names = SeatRangeCell.of(text, true, NO_ROW).names();
     return (!names.isEmpty() && names.stream().allMatch(name -> labels.has(SEAT, name)))
@@ -252,14 +358,21 @@ final class PlaceColumnHints {
   /**
    * Adds a column that turns single seats into blocks. Many numbers would, such as an age, so it
    * must either complete a column headed as the first seat, or directly follow an unknown one.
+   * Blocks that begin at different seats do not all end at the same one.
    */
   private Trial withLastSeat(
+      ColumnReview review,
       Trial best,
       Map<Integer, ImportColumnKind> read,
       List<Integer> candidates,
       List<SheetRow> sample) {
+    boolean beginAlike =
+        best.columns.entrySet().stream()
+            .filter(column -> column.getValue() == SEAT || column.getValue() == FIRST_SEAT)
+            .allMatch(column -> review.profile(column.getKey()).isConstant());
     return candidates.stream()
         .filter(column -> !best.columns.containsKey(column))
+        .filter(column -> beginAlike || !review.profile(column).isConstant())
         .filter(
             column ->
                 read.containsValue(FIRST_SEAT)
@@ -269,6 +382,21 @@ final class PlaceColumnHints {
         .filter(blocks -> !blocks.places.equals(best.places))
         .max(BY_FIT)
         .orElse(best);
+  }
+
+  /** Beside a quantity, an unknown column with one seat for several people has the first seat. */
+  private Trial withFirstSeat(
+      Trial best,
+      Map<Integer, ImportColumnKind> read,
+      List<Integer> counts,
+      List<SheetRow> sample) {
+    if (read.containsValue(SEAT) || !best.has(SEAT) || best.has(LAST_SEAT) || best.hasRanges()) {
+      return best;
+    }
+    SortedMap<Integer, ImportColumnKind> columns = new TreeMap<>(best.columns);
+    columns.replaceAll((_, kind) -> kind == SEAT ? FIRST_SEAT : kind);
+    Trial blocks = trial(columns, sample, row -> QuantityHints.sum(row, counts));
+    return blocks.hasRanges() && blocks.placedRows >= best.placedRows ? blocks : best;
   }
 
   /**
@@ -296,7 +424,15 @@ final class PlaceColumnHints {
   }
 
   private Trial trial(SortedMap<Integer, ImportColumnKind> columns, List<SheetRow> sample) {
-    List<List<Integer>> places = sample.stream().map(row -> find(columns, row)).toList();
+    return trial(columns, sample, _ -> 1);
+  }
+
+  private Trial trial(
+      SortedMap<Integer, ImportColumnKind> columns,
+      List<SheetRow> sample,
+      ToLongFunction<SheetRow> count) {
+    List<List<Integer>> places =
+        sample.stream().map(row -> find(columns, row, count.applyAsLong(row))).toList();
     Set<Integer> taken = new HashSet<>();
     int placedRows = 0;
     for (List<Integer> objects : places) {
@@ -309,11 +445,12 @@ final class PlaceColumnHints {
     return new Trial(columns, places, placedRows);
   }
 
-  private List<Integer> find(SortedMap<Integer, ImportColumnKind> columns, SheetRow row) {
+  private List<Integer> find(
+      SortedMap<Integer, ImportColumnKind> columns, SheetRow row, long count) {
     return resolver.find(
         String.join(" ", cells(columns, row, SECTION).distinct().toList()),
         cells(columns, row, ROW).findFirst().orElse(""),
-        GuestPlaceReader.seatText(kind -> cells(columns, row, kind).findFirst().orElse(""), 1),
+        GuestPlaceReader.seatText(kind -> cells(columns, row, kind).findFirst().orElse(""), count),
         row);
   }
 

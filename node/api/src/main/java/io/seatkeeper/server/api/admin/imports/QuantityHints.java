@@ -30,8 +30,8 @@ final class QuantityHints {
       Pattern.compile(
           "adult|child|kid|senior|student|concession|reduced|erwachs|kind|ermass|enfant|nino|bambin");
   private static final Pattern MEASURES =
-      Pattern.compile(
-          "age$|alter$|id$|year|jahr|last|rating|score|position|price|fee|paid|amount|total|room|zimmer");
+      Pattern.compile("age$|alter$|year|jahr|rating|score|price|fee|paid|amount|total");
+  private static final Pattern IDENTIFIES = Pattern.compile("id$|last|position|room|zimmer");
   private static final Pattern NUMBERS = Pattern.compile("n[or]$|num");
   private static final int MAX_PARTY = 20;
   private static final int MAX_GROUP = 99;
@@ -67,7 +67,13 @@ final class QuantityHints {
   private static boolean isQuantity(ColumnProfile column) {
     return column.allMatch(text -> ValueShape.of(text) == ValueShape.SMALL_NUMBER)
         && column.maxNumber() <= MAX_GROUP
-        && !column.headingHas(MEASURES);
+        && !isMeasure(column)
+        && !column.headingHas(IDENTIFIES);
+  }
+
+  /** Whether a column is headed as an age, a price or the like, which is no count and no place. */
+  static boolean isMeasure(ColumnProfile column) {
+    return column.shape() == ValueShape.SMALL_NUMBER && column.headingHas(MEASURES);
   }
 
   private boolean countsPeople(ColumnProfile column) {
@@ -107,7 +113,7 @@ final class QuantityHints {
     }
   }
 
-  private static int sum(SheetRow row, List<Integer> columns) {
+  static int sum(SheetRow row, List<Integer> columns) {
     return columns.stream().mapToInt(at -> Math.max(0, ListCells.parseWhole(row.cell(at)))).sum();
   }
 

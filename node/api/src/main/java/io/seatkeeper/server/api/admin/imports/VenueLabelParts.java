@@ -42,7 +42,15 @@ final class VenueLabelParts {
    * separated. A cell for the seat may also name its section and row.
    */
   boolean hasWordsOf(ImportColumnKind kind, String text) {
-    return words.computeIfAbsent(kind, this::collectWords).containsAll(wordsOf(text));
+    return wordsOf(kind).containsAll(wordsOf(text));
+  }
+
+  /** Whether a text is a section followed by a row, as Stalls A is. */
+  boolean hasSectionAndRow(String text) {
+    List<String> all = wordsOf(text);
+    return all.size() > 1
+        && wordsOf(SECTION).containsAll(all.subList(0, all.size() - 1))
+        && wordsOf(ROW).contains(all.getLast());
   }
 
   /** Whether an object is in the section or row of that name. */
@@ -65,6 +73,10 @@ final class VenueLabelParts {
         .filter(part -> !part.isEmpty())
         .flatMap(part -> wordsOf(part).stream())
         .collect(Collectors.toSet());
+  }
+
+  private Set<String> wordsOf(ImportColumnKind kind) {
+    return words.computeIfAbsent(kind, this::collectWords);
   }
 
   private static List<String> wordsOf(String text) {

@@ -14,9 +14,11 @@ import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.TestSeed;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -162,6 +164,41 @@ class ExportStylesTest {
       assertThat(Audience.attendees(shop))
           .as(describe(seed, export, response))
           .containsExactlyInAnyOrderElementsOf(audience.expected());
+    }
+  }
+
+  /** Each list has line numbers and a price that could be seats, and a seat that was sold again. */
+  @Test
+  void shouldProposeThePlaceColumnsAmongOtherSmallNumbers() {
+    long first = TestSeed.first();
+    TestShop shop = newEvent();
+    for (long seed = first; seed < first + 5L * AUDIENCES; seed++) {
+      Random random = new Random(seed);
+      InventedWords words = new InventedWords(new Random(seed));
+      List<Integer> seats = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6, 7, 8));
+      Collections.shuffle(seats, random);
+      seats.addFirst(seats.getFirst());
+      String row = random.nextBoolean() ? "A" : "B";
+      int priceAt = random.nextInt(2, 6);
+      List<String> headers =
+          split("%s,Name,%s,%s,Status".formatted(words.next(), words.next(), words.next()));
+      headers.add(priceAt, "Price");
+      StringBuilder export = new StringBuilder(String.join(",", headers));
+      for (int line = 0, lines = random.nextInt(3, 9); line < lines; line++) {
+        String status = line == 0 ? "refunded" : "paid";
+        List<String> cells =
+            split("%d,Guest,%s,%d,%s".formatted(line + 1, row, seats.get(line), status));
+        cells.add(priceAt, Integer.toString(random.nextInt(1, 9)));
+        export.append('\n').append(String.join(",", cells));
+      }
+      List<String> expected = split(",name,row,seat,status");
+      expected.add(priceAt, "");
+
+      Response response = upload(shop, "&check=true", export.toString());
+
+      assertThat(asked(response).getString("proposal"))
+          .as(describe(seed, export.toString(), response))
+          .isEqualTo(String.join(",", expected));
     }
   }
 

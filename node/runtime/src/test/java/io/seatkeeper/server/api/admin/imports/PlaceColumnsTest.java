@@ -52,14 +52,19 @@ class PlaceColumnsTest {
   @Started private static TestServer server;
 
   @BeforeAll
-  static void createChart() {
+  static void createCharts() {
+    createChart("theatre", THEATRE);
+    createChart("numbered", "Row,Seats\n1,1-9\n2,1-9\n3,1-9\n4,1-9\n5,1-9\n");
+  }
+
+  private static void createChart(String key, String seats) {
     succeeded(
         server.sendBytes(
             "POST",
-            "/v1/charts/theatre",
+            "/v1/charts/" + key,
             server.secretKey(),
-            THEATRE.getBytes(UTF_8),
-            Map.of("Content-Type", "text/csv", "Idempotency-Key", "theatre")));
+            seats.getBytes(UTF_8),
+            Map.of("Content-Type", "text/csv", "Idempotency-Key", key)));
   }
 
   private static TestShop newEvent(String chart) {
@@ -107,6 +112,19 @@ class PlaceColumnsTest {
           theatre ; Name,?,Section,Row,Seat|One,Balcony,Left,A,1 ; name,section,section,row,seat ; Balcony Left-A-1
           theatre ; Name,Section,?,Row,Seat|One,Balcony,Left,A,1 ; name,section,section,row,seat ; Balcony Left-A-1
           theatre ; Name,?,?,?|One,101,1,2|Two,101,2,1 ; name,section,row,seat ; 101-1-2|101-2-1
+          theatre ; ?,Name,?,?,?,Status|1,One,Stalls,A,7,refunded|2,Two,Stalls,A,7,paid|3,Three,Stalls,A,8,paid ; ,name,section,row,seat,status ; Stalls-A-7|Stalls-A-8
+          theatre ; ?,Name,Section,Row|1,One,Stalls,A|2,Two,Stalls,A ; seat,name,section,row ; Stalls-A-1|Stalls-A-2
+          numbered ; ?,Name,?|1,One,3-5|2,Two,4-6 ; ,name,seat ; 3-5|4-6
+          numbered ; Name,?,?,?|One,1,3,5|Two,2,3,6|Three,3,4,7|Four,4,4,8|Five,5,4,9 ; name,,row,seat ; 3-5|3-6|4-7|4-8|4-9
+          numbered ; Name,?,Seat|One,3,5-6|Two,3,7-8 ; name,row,seat ; 3-5|3-6|3-7|3-8
+          house ; Name,Row,?,Age|One,A,1,4|Two,B,2,6 ; name,row,seat, ; Stalls-A-1|Stalls-B-2
+          house ; Name,Row,Price,?|One,A,5,1|Two,B,5,2 ; name,row,,seat ; Stalls-A-1|Stalls-B-2
+          house ; Name,Row,?,?|One,A,1,5|Two,B,2,5 ; name,row,seat, ; Stalls-A-1|Stalls-B-2
+          house ; Name,Row,?,?|One,A,2,4-5|Two,B,1,7 ; name,row,,seat ; Stalls-A-4|Stalls-A-5|Stalls-B-7
+          house ; Name,Row,?,Quantity|One,A,1,2|Two,B,5,1 ; name,row,first-seat,count ; Stalls-A-1|Stalls-A-2|Stalls-B-5
+          house ; Name,Row,?,?,Quantity|One,A,1,2,2|Two,B,5,5,1 ; name,row,first-seat,,count ; Stalls-A-1|Stalls-A-2|Stalls-B-5
+          theatre ; Name,?,?|One,Stalls A,7|Two,Balcony Left A,3 ; name,row,seat ; Balcony Left-A-3|Stalls-A-7
+          theatre ; Name,?,?,?,?,?,?,?,?|One,1,2,1,1,2,Stalls,A,7|Two,1,1,1,2,2,Stalls,A,9|Three,2,1,1,1,2,Stalls,A,8 ; name,,,,,,section,row,seat ; Stalls-A-7|Stalls-A-8|Stalls-A-9
           """)
   void shouldBookTheListedPlacesOnceItsProposalIsAccepted(
       String chart, String template, String proposal, String places) {
@@ -170,6 +188,35 @@ class PlaceColumnsTest {
     Response response = upload(shop, answering(asked(upload(shop, "", list))), list);
 
     assertThat(faults(response)).singleElement().asString().startsWith("line 3: This matches no");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"7", "77"})
+  void shouldReportAWrongSeatRatherThanBookTheLineNumbers(String seat) {
+    TestShop shop = newEvent("house");
+    String list = withUnknownHeadings("?,Name,?,?|1,One,A,7|2,Two,A," + seat + "|3,Three,A,8");
+
+    Response response = upload(shop, answering(asked(upload(shop, "", list))), list);
+
+    assertThat(faults(response)).singleElement().asString().startsWith("line 3: ");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          numbered ; ?,Name,Seat|1,One,1-5|2,Two,2-6|3,Three,3-7|4,Four,4-8|5,Five,5-9 ; 1-5|2-6|3-7|4-8|5-9
+          numbered ; Name,Seat,?|One,2-3,1|Two,4-6,1 ; 2-3|4-6
+          house ; Name,Row,First seat,Price|One,A,1,5|Two,B,2,5 ; Stalls-A-1|Stalls-B-2
+          """)
+  void shouldNotAskAboutOtherNumbersBesideCompletePlaces(
+      String chart, String template, String places) {
+    TestShop shop = newEvent(chart);
+
+    succeeded(upload(shop, "", withUnknownHeadings(template)));
+
+    assertThat(booked(shop)).isEqualTo(places);
   }
 
   /** Without the unknown column, each list would name one seat: Stalls-C-1 and Stalls-B-9. */
