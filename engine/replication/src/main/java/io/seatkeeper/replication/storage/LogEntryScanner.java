@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 
 /**
  * Reads the framing of a Raft log segment: {@code RaftLog1}, then for each entry its length as a
@@ -99,12 +101,21 @@ final class LogEntryScanner {
     }
     for (int value = 1; value < 256; value++) {
       bytes[start] = (byte) value;
-      if (nextEntry(index)) {
+      if (nextEntry(index) && isReadable()) {
         return true;
       }
+      position = start;
     }
     bytes[start] = 0;
     return false;
+  }
+
+  private boolean isReadable() {
+    try {
+      return LogEntryProto.parseFrom(content()).getTerm() > 0;
+    } catch (InvalidProtocolBufferException _) {
+      return false;
+    }
   }
 
   /** Whether the first fields are those of an entry that may follow; cheap. */

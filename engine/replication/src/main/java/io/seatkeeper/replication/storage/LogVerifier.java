@@ -11,8 +11,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,9 +42,10 @@ public final class LogVerifier {
    * The extent of a verified log.
    *
    * @param first the first index; 0 when the log is empty
-   * @param last the last index; one less than {@code first} when the log is empty
+   * @param last the last index once the tail is repaired; one less than {@code first} when the log
+   *     is empty
    * @param end where the log ends: file and byte
-   * @param tornTail part of an entry after the end, or null
+   * @param tornTail the first entry that is not whole, or null
    */
   public record VerifiedLog(long first, long last, String end, @Nullable TornTail tornTail) {}
 
@@ -76,7 +75,11 @@ public final class LogVerifier {
       while (scanner.nextEntry(index)) {
         index++;
       }
-      if (!scanner.nextEntryWithFirstByteRestored(index) || !isReadable(scanner.content())) {
+      while (scanner.nextEntryWithFirstByteRestored(index)) {
+        index++;
+      }
+      int start = Math.toIntExact(position);
+      if (scanner.position() == start) {
         return false;
       }
       LOGGER.warn(
@@ -84,18 +87,13 @@ public final class LogVerifier {
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
         // Part of a further entry may follow.
         channel.truncate(scanner.position());
-        channel.write(ByteBuffer.wrap(bytes, Math.toIntExact(position), 1), position);
+        ByteBuffer restored = ByteBuffer.wrap(bytes, start, scanner.position() - start);
+        while (restored.hasRemaining()) {
+          channel.write(restored, restored.position());
+        }
         channel.force(true);
       }
       return true;
-    }
-
-    private static boolean isReadable(byte[] content) {
-      try {
-        return LogEntryProto.parseFrom(content).getTerm() > 0;
-      } catch (InvalidProtocolBufferException _) {
-        return false;
-      }
     }
 
     private void truncate() throws IOException {
@@ -227,9 +225,20 @@ public final class LogVerifier {
     while (scanner.nextEntry(index)) {
       index++;
     }
-    if (scanner.isAtEnd()) {
-      return index;
+    while (!scanner.isAtEnd()) {
+      requireTorn(segment, scanner, index);
+      if (tornTail == null) {
+        tornTail = new TornTail(segment.file(), scanner.position());
+      }
+      if (!scanner.nextEntryWithFirstByteRestored(index)) {
+        break;
+      }
+      index++;
     }
+    return index;
+  }
+
+  private static void requireTorn(Segment segment, LogEntryScanner scanner, long index) {
     if (!segment.isOpen() || !scanner.isTorn(index)) {
       throw StorageException.dataLoss(
           segment.file()
@@ -239,7 +248,5 @@ public final class LogVerifier {
               + index
               + " is corrupt.");
     }
-    tornTail = new TornTail(segment.file(), scanner.position());
-    return index;
   }
 }

@@ -16,7 +16,7 @@ public final class StoredLog {
   }
 
   /**
-   * Visits every complete entry from an index on, the oldest first.
+   * Visits every entry that a starting node would keep, from an index on, the oldest first.
    *
    * @throws StorageException naming file, byte and index of the corruption
    */
@@ -27,7 +27,10 @@ public final class StoredLog {
         continue;
       }
       LogEntryScanner scanner = new LogEntryScanner(Files.readAllBytes(segment.file()));
-      for (long index = segment.start(); scanner.hasHeader() && scanner.nextEntry(index); index++) {
+      for (long index = segment.start();
+          scanner.hasHeader()
+              && (scanner.nextEntry(index) || scanner.nextEntryWithFirstByteRestored(index));
+          index++) {
         if (index >= from) {
           visitor.visit(scanner.content());
         }

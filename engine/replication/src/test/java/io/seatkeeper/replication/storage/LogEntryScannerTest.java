@@ -2,12 +2,15 @@ package io.seatkeeper.replication.storage;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,6 +67,52 @@ class LogEntryScannerTest {
     Arrays.fill(log, SECTOR_BYTES - 3, SECTOR_BYTES, (byte) 0);
 
     assertThat(lastIndexAfterRepair(folder, log)).isZero();
+  }
+
+  /** The marker and the snapshot are compared with this index before anything is repaired. */
+  @Test
+  void shouldCountAnEntryThatWillBeCompleted(@TempDir Path folder) throws IOException {
+    byte[] log = log(SECTOR_BYTES - 1, 2);
+    log[SECTOR_BYTES - 1] = 0;
+    Files.write(folder.resolve("log_inprogress_0"), log);
+
+    assertThat(LogVerifier.verify(folder).last()).isEqualTo(1);
+  }
+
+  @Test
+  void shouldReadAnEntryThatLacksOnlyItsFirstByte(@TempDir Path folder) throws IOException {
+    byte[] log = log(SECTOR_BYTES - 1, 2);
+    log[SECTOR_BYTES - 1] = 0;
+    Path file = Files.write(folder.resolve("log_inprogress_0"), log);
+    List<byte[]> entries = new ArrayList<>();
+
+    StoredLog.read(folder, 0, entries::add);
+
+    assertThat(entries).hasSize(2);
+    assertThat(file).hasBinaryContent(log);
+  }
+
+  @Test
+  void shouldReportADamagedEntryAfterOneThatLacksItsFirstByte(@TempDir Path folder)
+      throws IOException {
+    byte[] log = log(SECTOR_BYTES - 1, 3);
+    log[SECTOR_BYTES - 1] = 0;
+    log[2 * SECTOR_BYTES + 100] ^= 1;
+    Files.write(folder.resolve("log_inprogress_0"), log);
+
+    assertThatThrownBy(() -> LogVerifier.verify(folder))
+        .isInstanceOf(StorageException.class)
+        .hasMessageContaining("log entry 2 is corrupt");
+  }
+
+  @Test
+  void shouldRemoveATornEntryAfterOneThatLacksItsFirstByte(@TempDir Path folder)
+      throws IOException {
+    byte[] log = log(SECTOR_BYTES - 1, 3);
+    log[SECTOR_BYTES - 1] = 0;
+    Arrays.fill(log, 2 * SECTOR_BYTES, log.length, (byte) 0);
+
+    assertThat(lastIndexAfterRepair(folder, log)).isEqualTo(1);
   }
 
   private static long lastIndexAfterRepair(Path folder, byte[] log) throws IOException {
