@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -121,7 +122,7 @@ final class PlaceColumnHints {
     KINDS.forEach(
         kind -> columnsOf(review, kind.parameterName()).forEach(at -> read.put(at, kind)));
     Map<ImportColumnKind, List<Integer>> fitting = fittingColumns(review, read);
-    if (fitting.values().stream().allMatch(List::isEmpty)) {
+    if (fitting.values().stream().allMatch(List::isEmpty) && !read.containsValue(FIRST_SEAT)) {
       return;
     }
     List<SheetRow> sample =
@@ -154,6 +155,9 @@ final class PlaceColumnHints {
           found.put(column, kind);
         }
       }
+    }
+    if (counts.isEmpty() && best.has(FIRST_SEAT) && !best.has(LAST_SEAT) && !best.has(SEAT)) {
+      findBlockSize(review, best, sample).ifPresent(column -> found.putIfAbsent(column, COUNT));
     }
     found.keySet().removeAll(read.keySet());
     found.forEach((column, kind) -> propose(review, column, kind));
@@ -358,7 +362,7 @@ final class PlaceColumnHints {
   /**
    * Adds a column that turns single seats into blocks. Many numbers would, such as an age, so it
    * must either complete a column headed as the first seat, or directly follow an unknown one.
-   * Blocks that begin at different seats do not all end at the same one.
+   * Unknown blocks that begin at different seats hardly all end at the same one.
    */
   private Trial withLastSeat(
       ColumnReview review,
@@ -372,16 +376,33 @@ final class PlaceColumnHints {
             .allMatch(column -> review.profile(column.getKey()).isConstant());
     return candidates.stream()
         .filter(column -> !best.columns.containsKey(column))
-        .filter(column -> beginAlike || !review.profile(column).isConstant())
         .filter(
             column ->
                 read.containsValue(FIRST_SEAT)
-                    || (best.columns.get(column - 1) == SEAT && !read.containsValue(SEAT)))
+                    || (best.columns.get(column - 1) == SEAT
+                        && !read.containsValue(SEAT)
+                        && (beginAlike || !review.profile(column).isConstant())))
         .map(column -> trial(with(best.columns, column, LAST_SEAT), sample))
         .filter(blocks -> blocks.placedRows >= best.placedRows)
         .filter(blocks -> !blocks.places.equals(best.places))
         .max(BY_FIT)
         .orElse(best);
+  }
+
+  /** A first seat without a last one needs a quantity, even if all guests have the same. */
+  private OptionalInt findBlockSize(ColumnReview review, Trial best, List<SheetRow> sample) {
+    return columnsOf(review, "")
+        .filter(column -> !best.columns.containsKey(column))
+        .filter(column -> QuantityHints.isQuantity(review.profile(column)))
+        .filter(column -> !ascends(review.lines(), column))
+        .limit(MAX_CANDIDATES)
+        .filter(
+            column -> {
+              Trial blocks =
+                  trial(best.columns, sample, row -> QuantityHints.sum(row, List.of(column)));
+              return blocks.hasRanges() && blocks.placedRows >= best.placedRows;
+            })
+        .findFirst();
   }
 
   /** Beside a quantity, an unknown column with one seat for several people has the first seat. */
@@ -406,7 +427,7 @@ final class PlaceColumnHints {
   private boolean contradicts(
       ColumnProfile column, ImportColumnKind kind, Trial trial, List<SheetRow> sample) {
     if (column.shape() == ValueShape.SMALL_NUMBER
-        || !column.allMatch(text -> labels.has(kind, text))) {
+        || !column.allMatch(text -> labels.hasWordsOf(kind, text))) {
       return false;
     }
     for (int at = 0; at < sample.size(); at++) {

@@ -64,7 +64,7 @@ final class QuantityHints {
         : null;
   }
 
-  private static boolean isQuantity(ColumnProfile column) {
+  static boolean isQuantity(ColumnProfile column) {
     return column.allMatch(text -> ValueShape.of(text) == ValueShape.SMALL_NUMBER)
         && column.maxNumber() <= MAX_GROUP
         && !isMeasure(column)

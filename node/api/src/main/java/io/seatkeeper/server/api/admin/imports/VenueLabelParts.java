@@ -53,9 +53,16 @@ final class VenueLabelParts {
         && wordsOf(ROW).contains(all.getLast());
   }
 
-  /** Whether an object is in the section or row of that name. */
+  /**
+   * Whether an object is in the section or row of that name. If there is none, the name may be part
+   * of a longer one, as Balcony is of Balcony Left.
+   */
   boolean isIn(int object, ImportColumnKind kind, String name) {
-    return split(object).contains(new Part(kind, name.toLowerCase(Locale.ROOT)));
+    List<Part> own = split(object);
+    return has(kind, name)
+        ? own.contains(new Part(kind, name.toLowerCase(Locale.ROOT)))
+        : own.stream()
+            .anyMatch(part -> part.kind == kind && wordsOf(part.text).containsAll(wordsOf(name)));
   }
 
   /** Whether a text leaves out the section or row of an object that has one. */

@@ -105,6 +105,8 @@ class PlaceColumnsTest {
           house ; Name,?,Row,?|One,1,A,5|Two,1,A,6 ; name,,row,seat ; Stalls-A-5|Stalls-A-6
           house ; Name,?,First seat,Last seat|One,B,1,2 ; name,row,first-seat,last-seat ; Stalls-B-1|Stalls-B-2
           house ; Name,Row,First seat,?|One,B,1,2 ; name,row,first-seat,last-seat ; Stalls-B-1|Stalls-B-2
+          house ; Name,Row,First seat,?|One,A,3,4|Two,B,4,4 ; name,row,first-seat,last-seat ; Stalls-A-3|Stalls-A-4|Stalls-B-4
+          house ; Name,Row,First seat,?|One,A,1,2|Two,B,5,2 ; name,row,first-seat,count ; Stalls-A-1|Stalls-A-2|Stalls-B-5|Stalls-B-6
           house ; Name,Row,?,Last seat|One,B,1,2 ; name,row,seat,last-seat ; Stalls-B-1|Stalls-B-2
           house ; Name,Row,?,?|One,B,1,2|Two,B,4,4 ; name,row,seat,last-seat ; Stalls-B-1|Stalls-B-2|Stalls-B-4
           theatre ; Name,Seat,?|One,A1,STALLS|Two,A2-3,Stalls ; name,seat,section ; Stalls-A-1|Stalls-A-2|Stalls-A-3
@@ -226,6 +228,7 @@ class PlaceColumnsTest {
       textBlock =
           """
           theatre ; Name,?,Row,Seat|One,Balcony Left,C,1 ; name,section,row,seat
+          theatre ; Name,?,Row,Seat|One,Balcony,C,1 ; name,section,row,seat
           house ; Name,?,Seat|One,A,9 ; name,row,seat
           """)
   void shouldAskAboutAColumnThatContradictsTheOnlyMatchingSeat(
