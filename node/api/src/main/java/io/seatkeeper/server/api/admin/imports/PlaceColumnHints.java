@@ -13,16 +13,13 @@ import io.seatkeeper.server.api.admin.lists.ListCells;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
-import io.seatkeeper.server.columns.CellWords;
 import io.seatkeeper.server.columns.ColumnProfile;
 import io.seatkeeper.server.columns.ColumnReview;
-import io.seatkeeper.server.columns.ValueShape;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -30,7 +27,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,8 +38,6 @@ import java.util.stream.Stream;
  * venue is proposed. Neither the language nor the order of the columns matters.
  */
 final class PlaceColumnHints {
-  private static final List<ImportColumnKind> KINDS =
-      List.of(SECTION, ROW, SEAT, FIRST_SEAT, LAST_SEAT);
   private static final SheetRow NO_ROW = new SheetRow(0, List.of());
 
   private static final int MAX_UNSHARED_ROWS = 4;
@@ -51,55 +45,10 @@ final class PlaceColumnHints {
   // These bound the work for a list of any size.
   private static final int MAX_CANDIDATES = 5;
   private static final int MAX_TRIED_VALUES = 20;
-  private static final int MAX_SAMPLED_VALUES = 8;
-  private static final int MAX_SAMPLED_ROWS = 100;
-  private static final int MAX_CELL_LENGTH = 100;
-
-  /** Of combinations that find equally many places, the fullest and most usual one wins. */
-  private static final Comparator<Trial> BY_FIT =
-      Comparator.comparingInt(Trial::placedRows)
-          .thenComparingInt(trial -> trial.columns.size())
-          .thenComparing(trial -> trial.has(SEAT) || !trial.has(ROW))
-          .thenComparing(Trial::hasRanges)
-          .thenComparing(Trial::hasUsualOrder)
-          .thenComparingInt(trial -> -trial.span());
 
   private final Venue venue;
   private final VenueLabelParts labels;
   private final SeatNameResolver resolver;
-
-  /**
-   * A combination of columns, tried on the sample.
-   *
-   * @param places the objects that each row names; none where the venue has no match
-   * @param placedRows how many rows name an area, or seats that no earlier row has
-   */
-  private record Trial(
-      SortedMap<Integer, ImportColumnKind> columns, List<List<Integer>> places, int placedRows) {
-    boolean has(ImportColumnKind kind) {
-      return columns.containsValue(kind);
-    }
-
-    boolean hasUsualOrder() {
-      List<ImportColumnKind> kinds = List.copyOf(columns.values());
-      return kinds.equals(kinds.stream().sorted(Comparator.comparingInt(KINDS::indexOf)).toList());
-    }
-
-    /** Unlike a single number, a range or list of seats can hardly be anything else. */
-    boolean hasRanges() {
-      return places.stream().anyMatch(objects -> objects.size() > 1);
-    }
-
-    boolean standsApart(int column) {
-      return columns.size() > 1
-          && !columns.containsKey(column - 1)
-          && !columns.containsKey(column + 1);
-    }
-
-    int span() {
-      return columns.isEmpty() ? 0 : columns.lastKey() - columns.firstKey();
-    }
-  }
 
   PlaceColumnHints(EventMetadata event, VenueLabelParts labels) {
     this.venue = event.venue();
@@ -119,39 +68,42 @@ final class PlaceColumnHints {
       return;
     }
     SortedMap<Integer, ImportColumnKind> read = new TreeMap<>();
-    KINDS.forEach(
+    PlaceTrial.KINDS.forEach(
         kind -> columnsOf(review, kind.parameterName()).forEach(at -> read.put(at, kind)));
     Map<ImportColumnKind, List<Integer>> fitting = fittingColumns(review, read);
     if (fitting.values().stream().allMatch(List::isEmpty) && !read.containsValue(FIRST_SEAT)) {
       return;
     }
-    List<SheetRow> sample =
-        sample(
+    PlaceSample sample =
+        new PlaceSample(
+            venue,
+            labels,
+            resolver,
             review.lines(),
             Stream.concat(read.keySet().stream(), fitting.values().stream().flatMap(List::stream))
                 .distinct()
                 .toList());
     Map<ImportColumnKind, List<Integer>> candidates = nearest(fitting, read.keySet());
 
-    Trial asRead = trial(read, sample);
-    List<Trial> trials =
+    PlaceTrial asRead = sample.trial(read);
+    List<PlaceTrial> trials =
         Stream.concat(combinations(read, candidates).stream(), neighbours(read, fitting))
             .distinct()
-            .map(columns -> trial(columns, sample))
+            .map(columns -> sample.trial(columns))
             .filter(trial -> mayReplace(trial, asRead))
             .toList();
-    Trial best = choose(review, trials, asRead);
+    PlaceTrial best = choose(review, trials, asRead);
     List<Integer> counts = columnsOf(review, COUNT.parameterName()).boxed().toList();
     best =
         counts.isEmpty()
             ? withLastSeat(review, best, read, fitting.getOrDefault(LAST_SEAT, List.of()), sample)
             : withFirstSeat(best, read, counts, sample);
-    SortedMap<Integer, ImportColumnKind> found = new TreeMap<>(best.columns);
+    SortedMap<Integer, ImportColumnKind> found = new TreeMap<>(best.columns());
     for (ImportColumnKind kind : List.of(SECTION, ROW)) {
       for (int column : candidates.getOrDefault(kind, List.of())) {
         if (!found.containsValue(kind)
             && !found.containsKey(column)
-            && contradicts(review.profile(column), kind, best, sample)) {
+            && sample.contradicts(review.profile(column), kind, best)) {
           found.put(column, kind);
         }
       }
@@ -182,29 +134,30 @@ final class PlaceColumnHints {
    * The label 3-5 becomes three seats beside any number that is taken for a row. So a reading that
    * places no more rows than the known headings do must at least be in the usual layout.
    */
-  private static boolean mayReplace(Trial trial, Trial asRead) {
-    return trial.placedRows > asRead.placedRows
-        || (trial.hasUsualOrder() && trial.span() < trial.columns.size());
+  private static boolean mayReplace(PlaceTrial trial, PlaceTrial asRead) {
+    return trial.placedRows() > asRead.placedRows()
+        || (trial.hasUsualOrder() && trial.span() < trial.columns().size());
   }
 
   /**
    * Line numbers never repeat and have no typing errors, so they often place more rows than the
    * real seats do. They are taken for places only if the other columns fail for most rows.
    */
-  private static Trial choose(ColumnReview review, List<Trial> trials, Trial asRead) {
+  private static PlaceTrial choose(
+      ColumnReview review, List<PlaceTrial> trials, PlaceTrial asRead) {
     Map<Integer, Boolean> ascending = new HashMap<>();
     IntPredicate ascends =
         column ->
-            !asRead.columns.containsKey(column)
+            !asRead.columns().containsKey(column)
                 && ascending.computeIfAbsent(column, _ -> ascends(review.lines(), column));
-    Trial best = trials.stream().max(BY_FIT).orElse(asRead);
-    Trial unnumbered =
+    PlaceTrial best = trials.stream().max(PlaceTrial.BY_FIT).orElse(asRead);
+    PlaceTrial unnumbered =
         trials.stream()
             .filter(trial -> !usesLineNumbers(trial, review.lines(), ascends))
-            .max(BY_FIT)
+            .max(PlaceTrial.BY_FIT)
             .orElse(asRead);
-    Trial chosen = 2 * unnumbered.placedRows > best.placedRows ? unnumbered : best;
-    return chosen.placedRows < asRead.placedRows || chosen.places.equals(asRead.places)
+    PlaceTrial chosen = 2 * unnumbered.placedRows() > best.placedRows() ? unnumbered : best;
+    return chosen.placedRows() < asRead.placedRows() || chosen.places().equals(asRead.places())
         ? asRead
         : chosen;
   }
@@ -223,13 +176,14 @@ final class PlaceColumnHints {
    * Seats may ascend too, but they stand beside their row. Rows and sections do so only in a short
    * list, as guests share them.
    */
-  private static boolean usesLineNumbers(Trial trial, List<SheetRow> lines, IntPredicate ascends) {
-    return trial.columns.keySet().stream()
+  private static boolean usesLineNumbers(
+      PlaceTrial trial, List<SheetRow> lines, IntPredicate ascends) {
+    return trial.columns().keySet().stream()
         .filter(ascends::test)
         .anyMatch(
             column ->
                 (column == 0 && lines.getFirst().cell(column).equals("1"))
-                    || (trial.columns.get(column) != SEAT && lines.size() > MAX_UNSHARED_ROWS)
+                    || (trial.columns().get(column) != SEAT && lines.size() > MAX_UNSHARED_ROWS)
                     || trial.standsApart(column));
   }
 
@@ -299,7 +253,7 @@ final class PlaceColumnHints {
   }
 
   private boolean fits(ImportColumnKind kind, String text) {
-    if (text.length() > MAX_CELL_LENGTH) {
+    if (text.length() > PlaceSample.MAX_CELL_LENGTH) {
       return false;
     }
     if (kind == LAST_SEAT) {
@@ -312,30 +266,6 @@ final class PlaceColumnHints {
     return (!names.isEmpty() && names.stream().allMatch(name -> labels.has(SEAT, name)))
         || labels.hasWordsOf(SEAT, text)
         || !resolver.find("", "", text, NO_ROW).isEmpty();
-  }
-
-  /**
-   * The rows in which a column first has each of its values, and then the first rows. A single
-   * standing place at the end of a long list is thus among them.
-   */
-  private static List<SheetRow> sample(List<SheetRow> lines, List<Integer> columns) {
-    Map<Integer, Set<String>> seen = new HashMap<>();
-    List<SheetRow> sample = new ArrayList<>();
-    for (SheetRow row : lines) {
-      if (sample.size() < MAX_SAMPLED_ROWS
-          && columns.stream().allMatch(at -> row.cell(at).length() <= MAX_CELL_LENGTH)) {
-        boolean isNew = sample.size() < MAX_TRIED_VALUES;
-        for (int column : columns) {
-          Set<String> values = seen.computeIfAbsent(column, _ -> new HashSet<>());
-          String cell = row.cell(column);
-          isNew |= (values.size() < MAX_SAMPLED_VALUES || cell.isEmpty()) && values.add(cell);
-        }
-        if (isNew) {
-          sample.add(row);
-        }
-      }
-    }
-    return sample;
   }
 
   /** The columns that are read, with at most one more for each of section, row and seat. */
@@ -364,127 +294,59 @@ final class PlaceColumnHints {
    * must either complete a column headed as the first seat, or directly follow an unknown one.
    * Unknown blocks that begin at different seats hardly all end at the same one.
    */
-  private Trial withLastSeat(
+  private PlaceTrial withLastSeat(
       ColumnReview review,
-      Trial best,
+      PlaceTrial best,
       Map<Integer, ImportColumnKind> read,
       List<Integer> candidates,
-      List<SheetRow> sample) {
+      PlaceSample sample) {
     boolean beginAlike =
-        best.columns.entrySet().stream()
+        best.columns().entrySet().stream()
             .filter(column -> column.getValue() == SEAT || column.getValue() == FIRST_SEAT)
             .allMatch(column -> review.profile(column.getKey()).isConstant());
     return candidates.stream()
-        .filter(column -> !best.columns.containsKey(column))
+        .filter(column -> !best.columns().containsKey(column))
         .filter(
             column ->
                 read.containsValue(FIRST_SEAT)
-                    || (best.columns.get(column - 1) == SEAT
+                    || (best.columns().get(column - 1) == SEAT
                         && !read.containsValue(SEAT)
                         && (beginAlike || !review.profile(column).isConstant())))
-        .map(column -> trial(with(best.columns, column, LAST_SEAT), sample))
-        .filter(blocks -> blocks.placedRows >= best.placedRows)
-        .filter(blocks -> !blocks.places.equals(best.places))
-        .max(BY_FIT)
+        .map(column -> sample.trial(with(best.columns(), column, LAST_SEAT)))
+        .filter(blocks -> blocks.placedRows() >= best.placedRows())
+        .filter(blocks -> !blocks.places().equals(best.places()))
+        .max(PlaceTrial.BY_FIT)
         .orElse(best);
   }
 
   /** A first seat without a last one needs a quantity, even if all guests have the same. */
-  private OptionalInt findBlockSize(ColumnReview review, Trial best, List<SheetRow> sample) {
+  private OptionalInt findBlockSize(ColumnReview review, PlaceTrial best, PlaceSample sample) {
     return columnsOf(review, "")
-        .filter(column -> !best.columns.containsKey(column))
+        .filter(column -> !best.columns().containsKey(column))
         .filter(column -> QuantityHints.isQuantity(review.profile(column)))
         .filter(column -> !ascends(review.lines(), column))
         .limit(MAX_CANDIDATES)
         .filter(
             column -> {
-              Trial blocks =
-                  trial(best.columns, sample, row -> QuantityHints.sum(row, List.of(column)));
-              return blocks.hasRanges() && blocks.placedRows >= best.placedRows;
+              PlaceTrial blocks =
+                  sample.trial(best.columns(), row -> QuantityHints.sum(row, List.of(column)));
+              return blocks.hasRanges() && blocks.placedRows() >= best.placedRows();
             })
         .findFirst();
   }
 
   /** Beside a quantity, an unknown column with one seat for several people has the first seat. */
-  private Trial withFirstSeat(
-      Trial best,
+  private PlaceTrial withFirstSeat(
+      PlaceTrial best,
       Map<Integer, ImportColumnKind> read,
       List<Integer> counts,
-      List<SheetRow> sample) {
+      PlaceSample sample) {
     if (read.containsValue(SEAT) || !best.has(SEAT) || best.has(LAST_SEAT) || best.hasRanges()) {
       return best;
     }
-    SortedMap<Integer, ImportColumnKind> columns = new TreeMap<>(best.columns);
+    SortedMap<Integer, ImportColumnKind> columns = new TreeMap<>(best.columns());
     columns.replaceAll((_, kind) -> kind == SEAT ? FIRST_SEAT : kind);
-    Trial blocks = trial(columns, sample, row -> QuantityHints.sum(row, counts));
-    return blocks.hasRanges() && blocks.placedRows >= best.placedRows ? blocks : best;
-  }
-
-  /**
-   * Whether a column names another section or row than the one in which a seat was found. Ignoring
-   * it would book A1 in the stalls for a guest whom the list puts on the balcony.
-   */
-  private boolean contradicts(
-      ColumnProfile column, ImportColumnKind kind, Trial trial, List<SheetRow> sample) {
-    if (column.shape() == ValueShape.SMALL_NUMBER
-        || !column.allMatch(text -> labels.hasWordsOf(kind, text))) {
-      return false;
-    }
-    for (int at = 0; at < sample.size(); at++) {
-      String name = text(sample.get(at), column.column(), kind);
-      // Beside a seat that names its own section or row, as B2 does, the column is something else.
-      String seat = cells(trial.columns, sample.get(at), SEAT).findFirst().orElse("");
-      if (!name.isEmpty()
-          && trial.places.get(at).stream()
-              .filter(object -> labels.omits(seat, kind, object))
-              .anyMatch(object -> !labels.isIn(object, kind, name))) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private Trial trial(SortedMap<Integer, ImportColumnKind> columns, List<SheetRow> sample) {
-    return trial(columns, sample, _ -> 1);
-  }
-
-  private Trial trial(
-      SortedMap<Integer, ImportColumnKind> columns,
-      List<SheetRow> sample,
-      ToLongFunction<SheetRow> count) {
-    List<List<Integer>> places =
-        sample.stream().map(row -> find(columns, row, count.applyAsLong(row))).toList();
-    Set<Integer> taken = new HashSet<>();
-    int placedRows = 0;
-    for (List<Integer> objects : places) {
-      boolean isPlaced = !objects.isEmpty();
-      for (int object : objects) {
-        isPlaced &= venue.areaOf(object) >= 0 || taken.add(object);
-      }
-      placedRows += isPlaced ? 1 : 0;
-    }
-    return new Trial(columns, places, placedRows);
-  }
-
-  private List<Integer> find(
-      SortedMap<Integer, ImportColumnKind> columns, SheetRow row, long count) {
-    return resolver.find(
-        String.join(" ", cells(columns, row, SECTION).distinct().toList()),
-        cells(columns, row, ROW).findFirst().orElse(""),
-        GuestPlaceReader.seatText(kind -> cells(columns, row, kind).findFirst().orElse(""), count),
-        row);
-  }
-
-  private Stream<String> cells(
-      SortedMap<Integer, ImportColumnKind> columns, SheetRow row, ImportColumnKind kind) {
-    return columns.entrySet().stream()
-        .filter(column -> column.getValue() == kind)
-        .map(column -> text(row, column.getKey(), kind))
-        .filter(cell -> !cell.isEmpty());
-  }
-
-  private String text(SheetRow row, int column, ImportColumnKind kind) {
-    String cell = row.cell(column);
-    return CellWords.isPlaceholder(cell) && !labels.has(kind, cell) ? "" : cell;
+    PlaceTrial blocks = sample.trial(columns, row -> QuantityHints.sum(row, counts));
+    return blocks.hasRanges() && blocks.placedRows() >= best.placedRows() ? blocks : best;
   }
 }
