@@ -90,6 +90,7 @@ final class PlanLabelSeries {
     List<Cell> numbers = row.cells(Role.SEAT);
     List<Candidate> candidates = new ArrayList<>();
     Set<String> textsBefore = new HashSet<>();
+    Set<String> repeated = new HashSet<>();
     int numbersBefore = 0;
     int seatsBefore = 0;
     int seatsInBlock = 0;
@@ -109,8 +110,8 @@ final class PlanLabelSeries {
               && (hasMarks ? cell.role() == Role.TEXT : isSeat)
               && (cell.isPlainNumber() || (!hasRival && !cell.accessible()));
       // Some seats do not fit, and a label may, as the first 2 in 6 4 2 2 1 does. So the count is a
-      // range, unless all numbers fit and differ.
-      boolean mayCountLabel = seatsBefore < numbersBefore || textsBefore.size() < numbersBefore;
+      // range. A label repeats one number only; sections that count from 1 again repeat more.
+      boolean mayCountLabel = seatsBefore < numbersBefore || repeated.size() == 1;
       int minCount = mayCountLabel ? seatsBefore - 1 : seatsBefore;
       boolean isCount =
           cell.number() >= minCount && cell.number() <= Math.max(seatsBefore, numbersBefore);
@@ -121,7 +122,9 @@ final class PlanLabelSeries {
       boolean counts = fits || cell.role() == Role.MARK;
       if (isSeat) {
         numbersBefore++;
-        textsBefore.add(cell.text());
+        if (!textsBefore.add(cell.text())) {
+          repeated.add(cell.text());
+        }
       }
       seatsBefore += counts ? 1 : 0;
       seatsInBlock = counts ? seatsInBlock + 1 : 0;

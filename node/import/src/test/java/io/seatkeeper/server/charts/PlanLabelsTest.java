@@ -163,6 +163,19 @@ class PlanLabelsTest {
   }
 
   @Test
+  void shouldFindLabelsBehindSectionsThatRepeatTheirSeatNumbers() {
+    assertThat(Lists.neighbours(imported("Left,,,,Right/1,2,3,,1,2,3,,5/1,2,3,,1,2,3,4,,6")))
+        .isEqualTo("Left-5 1 2 3 | Left-6 1 2 3 | Right-5 1 2 3 | Right-6 1 2 3 4");
+  }
+
+  /** The values do not say whether the 4 is a seat beyond the aisle or the count of the others. */
+  @Test
+  void shouldSayThatItTookTheNumbersAfterTheLabelsForTotals() {
+    assertThat(imported("5,3,1,2,A,4/5,3,1,2,B,4/5,3,1,2,C,4").notes())
+        .anyMatch(note -> note.contains("column 6 (numbers that are not seats)"));
+  }
+
+  @Test
   void shouldNotTakeTotalsForLabelsWhereLabelsInTheAisleLookLikeSeats() {
     String plan =
         "14,12,10,8,6,4,,1,,2,1,3,5,7,9,11,,,13/,12,10,8,6,4,,2,,2,1,3,5,7,,,,,10"
