@@ -65,6 +65,11 @@ final class PlanLabelSeries {
 
   /** A column that repeats each row's label holds labels, even if most would fit the seats. */
   private static void markCopies(List<List<Candidate>> rows) {
+    // A ruler above the rows has no label to repeat.
+    long labelled =
+        rows.stream()
+            .filter(row -> !row.isEmpty() && row.getFirst().row().has(Role.ROW_LABEL))
+            .count();
     Map<Integer, List<Candidate>> columns = new TreeMap<>();
     for (List<Candidate> row : rows) {
       List<Cell> labels = row.isEmpty() ? List.of() : row.getFirst().row().cells(Role.ROW_LABEL);
@@ -75,7 +80,7 @@ final class PlanLabelSeries {
       }
     }
     columns.values().stream()
-        .filter(copies -> copies.size() > 2 && copies.size() == rows.size())
+        .filter(copies -> copies.size() > 2 && copies.size() == labelled)
         .filter(copies -> !copies.stream().allMatch(Candidate::fits))
         .forEach(copies -> copies.forEach(PlanLabelSeries::accept));
   }

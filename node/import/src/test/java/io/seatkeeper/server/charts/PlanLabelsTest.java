@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.charts.ImportResult.Success;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -228,5 +229,23 @@ class PlanLabelsTest {
   @Test
   void shouldRejectLabelsWithoutSeats() {
     assertThat(firstError(",1,2,3,4/A/B/C/,1,2,3,4")).contains("no seat is marked");
+  }
+
+  @Test
+  void shouldReadLabelsAtBothEndsOfRowsBelowARuler() {
+    Success plan =
+        imported(
+            """
+            ,,,,,,,STAGE
+            ,,25,24,23,22,21,20,19,18,17,15,14,13,12,11
+            10,,,,23,22,21,20,19,18,17,15,14,13,12,11,10,,12
+            11,,,,23,22,21,20,19,18,17,15,14,13,,,11,,10
+            12,,,,23,22,21,20,19,18,17,15,14,13,12,,12,,11
+            14,,,24,23,22,21,20,19,18,17,15,14,13,12,11,14,,13
+            """);
+
+    assertThat(Lists.runs(plan.venue()).stream().flatMap(List::stream))
+        .hasSize(12 + 10 + 11 + 13)
+        .doesNotContain("10-10", "11-11");
   }
 }
