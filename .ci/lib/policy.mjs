@@ -19,6 +19,8 @@ export const FIXED_SET = [
   'system-tests/MoneyKillTest',
   'system-tests/NetworkCutTest',
   'system-tests/UpgradeTest',
+  // What earlier releases have stored
+  'system-tests/SavedReleaseTest',
   // Damaged files and restore
   'replication/LogDamageTest',
   'replication/SnapshotDamageTest',

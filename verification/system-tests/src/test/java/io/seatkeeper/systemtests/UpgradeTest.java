@@ -3,11 +3,16 @@ package io.seatkeeper.systemtests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.systemtests.releases.Release;
+import io.seatkeeper.testsupport.Repository;
+import io.seatkeeper.testsupport.RequiredProgram;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,18 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * A cluster gets another build while it sells. {@code -Dseatkeeper.previous=JAR} upgrades from a
- * build that was really made before; without it the same program plays the older one.
+ * A cluster gets another build while it sells. The long tests start from the last release, which
+ * they build from the history, or from {@code -Dseatkeeper.previous=COMMIT}. In the short one, this
+ * program plays a build with an old feature version.
  */
 @Isolated
 @Tag("slow")
-@Timeout(600)
+@Timeout(1200)
 class UpgradeTest {
   private static final Duration PATIENCE = Duration.ofSeconds(500);
   private static final String SECONDS = "45";
   private static final String FEW_SECONDS = "15";
 
   @TempDir private Path folder;
+
+  private String output = "";
 
   private JsonObject rehearse(String seconds, int exitCode, String... more) throws Exception {
     Path json = folder.resolve("out.json");
@@ -46,6 +54,7 @@ class UpgradeTest {
     System.arraycopy(more, 0, all, arguments.length, more.length);
     try (Program rehearsal = Program.start(folder.resolve("said"), all)) {
       rehearsal.awaitEnd(exitCode, PATIENCE);
+      output = rehearsal.output();
     }
     JsonObject report = new JsonObject(Files.readString(json, UTF_8));
     assertThat(report.getLong("doubleSold")).isZero();
@@ -56,41 +65,48 @@ class UpgradeTest {
     return report;
   }
 
-  private Path previous() throws Exception {
-    String jar = System.getProperty("seatkeeper.previous");
-    return jar == null
-        ? OtherBuild.saying(folder.resolve("previous/seatkeeper-server.jar"), "0.0.9", 2)
-        : Path.of(jar);
+  private Path lastRelease() throws Exception {
+    RequiredProgram.git().path();
+    String commit = System.getProperty("seatkeeper.previous", Release.ALL.getLast().commit());
+    List<String> script = List.of(Repository.path("verification/releases/build").toString());
+    try (Program build = Program.run(script, folder.resolve("build"), commit)) {
+      build.awaitEnd(0, PATIENCE);
+      return Path.of(build.output().strip());
+    }
   }
 
   @Test
   @Tag("long")
-  void shouldUpgradeAClusterThatSellsWithoutLosingAnythingAcknowledged() throws Exception {
-    assertUpgradesDuringASaleOf(SECONDS);
+  void shouldUpgradeAClusterOfTheLastReleaseWithoutLosingAnythingAcknowledged() throws Exception {
+    assertUpgradesDuringASaleOf(SECONDS, lastRelease());
   }
 
   @Test
   void shouldUpgradeAClusterDuringAShortSale() throws Exception {
-    assertUpgradesDuringASaleOf(FEW_SECONDS);
+    assertUpgradesDuringASaleOf(
+        FEW_SECONDS,
+        OtherBuild.saying(folder.resolve("previous/seatkeeper-server.jar"), "0.0.9", 2));
   }
 
-  private void assertUpgradesDuringASaleOf(String seconds) throws Exception {
-    JsonObject report = rehearse(seconds, 0, "--upgrade-from", previous().toString());
+  private void assertUpgradesDuringASaleOf(String seconds, Path previous) throws Exception {
+    JsonObject report = rehearse(seconds, 0, "--upgrade-from", previous.toString());
 
     JsonObject upgrade = report.getJsonObject("upgrade");
     assertThat(upgrade.getString("result")).isEqualTo("upgraded");
     assertThat(upgrade.getJsonArray("nodes")).hasSize(3);
     assertThat(report.getJsonArray("reasons")).isEqualTo(new JsonArray());
+    assertThat(output).contains("main is at behaviour version " + SeatEngine.NEWEST_BEHAVIOUR);
   }
 
   @Test
   @Tag("long")
   void shouldGoBackByItselfWhenTheFirstNodeDoesNotBecomeReady() throws Exception {
+    Path previous = lastRelease();
     Path broken = OtherBuild.thatNeverServes(folder.resolve("next/seatkeeper-server.jar"));
 
     JsonObject report =
         rehearse(
-            SECONDS, 1, "--upgrade-from", previous().toString(), "--upgrade-to", broken.toString());
+            SECONDS, 1, "--upgrade-from", previous.toString(), "--upgrade-to", broken.toString());
 
     JsonObject upgrade = report.getJsonObject("upgrade");
     assertThat(upgrade.getString("result")).isEqualTo("rolled back");
@@ -98,7 +114,7 @@ class UpgradeTest {
     assertThat(report.getJsonArray("reasons")).as(report.encode()).hasSize(1);
     for (String node : new String[] {"n1", "n2", "n3"}) {
       assertThat(Files.readString(folder.resolve("data").resolve(node).resolve("build"), UTF_8))
-          .isEqualTo(previous() + "\n");
+          .isEqualTo(previous + "\n");
     }
   }
 }

@@ -14,7 +14,18 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class AdjustableTime implements TimeSource {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition advanced = lock.newCondition();
+  private final Duration wallOffset;
   private volatile long offsetNanos;
+
+  /** Starts at the machine's time. */
+  public AdjustableTime() {
+    this.wallOffset = Duration.ZERO;
+  }
+
+  /** Starts the wall clock at another time, which may be in the past. */
+  public AdjustableTime(Instant start) {
+    this.wallOffset = Duration.between(SYSTEM.instant(), start);
+  }
 
   /** Moves both clocks forward and wakes the threads whose sleep has ended by then. */
   public void advance(Duration duration) {
@@ -32,7 +43,7 @@ public final class AdjustableTime implements TimeSource {
 
   @Override
   public Instant instant() {
-    return SYSTEM.instant().plusNanos(offsetNanos);
+    return SYSTEM.instant().plus(wallOffset).plusNanos(offsetNanos);
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import io.vertx.core.json.JsonObject;
 import java.security.InvalidKeyException;
+import java.time.Instant;
 import java.util.Map;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.util.encoders.Base32;
@@ -42,10 +43,14 @@ public record TestStaff(TestServer server, String id, String mail, String token)
 
   /** The code that an authenticator app shows now. */
   public static String totp(TestServer server, String secret) {
+    return totp(secret, server.time().instant());
+  }
+
+  /** The code that an authenticator app shows at a time. */
+  public static String totp(String secret, Instant at) {
     try {
       return new TimeBasedOneTimePasswordGenerator()
-          .generateOneTimePasswordString(
-              new SecretKeySpec(Base32.decode(secret), "HmacSHA1"), server.time().instant());
+          .generateOneTimePasswordString(new SecretKeySpec(Base32.decode(secret), "HmacSHA1"), at);
     } catch (InvalidKeyException e) {
       throw new AssertionError(e);
     }

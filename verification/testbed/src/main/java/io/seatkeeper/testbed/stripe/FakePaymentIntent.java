@@ -1,9 +1,11 @@
 package io.seatkeeper.testbed.stripe;
 
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A PaymentIntent in the fake Stripe. Guarded by its account's lock. */
@@ -31,6 +33,32 @@ final class FakePaymentIntent {
     this.currency = currency;
     this.metadata = metadata;
     this.live = live;
+  }
+
+  /** Reads a payment that needs nothing more from its buyer, with its method expanded. */
+  static FakePaymentIntent fromJson(JsonObject json) {
+    Map<String, String> metadata = new TreeMap<>();
+    json.getJsonObject("metadata")
+        .forEach(entry -> metadata.put(entry.getKey(), (String) entry.getValue()));
+    FakePaymentIntent intent =
+        new FakePaymentIntent(
+            json.getString("id"),
+            json.getLong("amount"),
+            json.getString("currency"),
+            metadata,
+            json.getBoolean("livemode"));
+    intent.status = json.getString("status");
+    intent.captureMethod = json.getString("capture_method");
+    intent.types =
+        json.getJsonArray("payment_method_types").stream().map(String.class::cast).toList();
+    intent.declined = json.getValue("last_payment_error") != null;
+    if (json.getValue("payment_method") instanceof JsonObject method) {
+      intent.card = FakeStripeCard.GOOD;
+      intent.token =
+          new FakeConfirmationToken(
+              method.getString("type"), intent.card, intent.types, intent.captureMethod, "");
+    }
+    return intent;
   }
 
   String clientSecret() {

@@ -4,6 +4,8 @@ import static io.seatkeeper.testbed.stripe.FakeStripeResponse.error;
 import static io.seatkeeper.testbed.stripe.FakeStripeResponse.invalidRequest;
 import static io.seatkeeper.testbed.stripe.FakeStripeResponse.ok;
 
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +74,26 @@ final class FakeStripeAccount {
 
   synchronized Collection<FakePaymentIntent> payments() {
     return List.copyOf(payments.values());
+  }
+
+  /** Takes over another fake's payments and refunds, in the form in which its API lists them. */
+  synchronized void load(JsonArray intents, JsonArray refunds) {
+    for (int at = intents.size() - 1; at >= 0; at--) {
+      FakePaymentIntent intent = FakePaymentIntent.fromJson(intents.getJsonObject(at));
+      payments.put(intent.id, intent);
+      reserveId(intent.id);
+    }
+    for (int at = refunds.size() - 1; at >= 0; at--) {
+      JsonObject refund = refunds.getJsonObject(at);
+      Map<String, @Nullable Object> copy = new LinkedHashMap<>(refund.getMap());
+      copy.put("amount", refund.getLong("amount"));
+      Objects.requireNonNull(payments.get(refund.getString("payment_intent"))).refunds.add(copy);
+      reserveId(refund.getString("id"));
+    }
+  }
+
+  private void reserveId(String id) {
+    lastId = Math.max(lastId, Integer.parseInt(id.substring(id.indexOf('_') + 1)));
   }
 
   synchronized void setMinAmount(long amount) {

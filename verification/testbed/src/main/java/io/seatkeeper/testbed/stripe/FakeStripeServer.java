@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,6 +13,7 @@ import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -112,6 +114,21 @@ public final class FakeStripeServer implements AutoCloseable {
     return dashboard;
   }
 
+  /** The account's payments and refunds, as the API lists them. */
+  public JsonObject save() throws IOException {
+    Map<String, String> all = Map.of("limit", "1000000", "expand[0]", "data.payment_method");
+    return JsonObject.of(
+        "payments", new JsonObject(new String(account.listPage(false, all).json(), UTF_8)),
+        "refunds", new JsonObject(new String(account.listPage(true, all).json(), UTF_8)));
+  }
+
+  /** Continues from what another fake has {@link #save saved}. */
+  public void load(JsonObject saved) {
+    account.load(
+        saved.getJsonObject("payments").getJsonArray("data"),
+        saved.getJsonObject("refunds").getJsonArray("data"));
+  }
+
   /** Returns the token that a browser would get for a card. */
   public String token(FakeStripeCard card) {
     return account.createToken(FakeConfirmationToken.ofCard(card));
@@ -189,8 +206,13 @@ public final class FakeStripeServer implements AutoCloseable {
 
   /** A signature as Stripe makes it now. */
   public String signature(String secret, byte[] body) {
-    String now = Long.toString(System.currentTimeMillis() / 1000);
-    return "t=" + now + ",v1=" + FakeStripeEvents.sign(secret, now, body);
+    return signature(secret, body, Instant.now());
+  }
+
+  /** The same for a node whose clock shows another time. */
+  public String signature(String secret, byte[] body, Instant at) {
+    String time = Long.toString(at.getEpochSecond());
+    return "t=" + time + ",v1=" + FakeStripeEvents.sign(secret, time, body);
   }
 
   /** The bank has decided about the disputed payments of an order. */
