@@ -47,7 +47,8 @@ final class RemovedNodeTest {
 
       Node next = cluster.node(spare);
       for (String log : new String[] {"main", "people"}) {
-        assertThat(Cluster.voters(next, log))
+        // Two voters commit the change, so the new one may learn of it after the command returns.
+        assertThat(Cluster.voters(cluster.node(cluster.leader(log)), log))
             .hasSize(3)
             .contains(Cluster.id(next))
             .doesNotContain(removed);
@@ -65,7 +66,7 @@ final class RemovedNodeTest {
           .withMessageContaining("was removed from its cluster")
           .matches(refusal -> refusal.reason() == StopReason.ORDERLY);
       cluster.settled("main", ShardView::stateHash);
-      assertThat(Cluster.voters(next, "main")).doesNotContain(removed);
+      assertThat(Cluster.voters(next, "main")).contains(Cluster.id(next)).doesNotContain(removed);
     }
   }
 
