@@ -10,11 +10,13 @@ import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.SECTION;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.api.admin.lists.ImportColumnKind;
 import io.seatkeeper.server.api.admin.lists.ListCells;
+import io.seatkeeper.server.api.admin.lists.RowStatus;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.columns.ColumnProfile;
 import io.seatkeeper.server.columns.ColumnReview;
+import io.seatkeeper.server.columns.ColumnVocabulary;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,11 +24,11 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,10 +42,14 @@ import java.util.stream.Stream;
 final class PlaceColumnHints {
   private static final SheetRow NO_ROW = new SheetRow(0, List.of());
 
+  /** Entrances are often named after sections, and lead to others too. */
+  private static final Pattern ENTRANCES =
+      Pattern.compile("entrance|doors?$|gates?$|eingang|einlass|porte$|puerta|ingresso");
+
   private static final int MAX_UNSHARED_ROWS = 4;
 
   // These bound the work for a list of any size.
-  private static final int MAX_CANDIDATES = 5;
+  static final int MAX_CANDIDATES = 5;
   private static final int MAX_TRIED_VALUES = 20;
 
   private final Venue venue;
@@ -79,7 +85,7 @@ final class PlaceColumnHints {
             venue,
             labels,
             resolver,
-            review.lines(),
+            currentLines(review),
             Stream.concat(read.keySet().stream(), fitting.values().stream().flatMap(List::stream))
                 .distinct()
                 .toList());
@@ -93,11 +99,8 @@ final class PlaceColumnHints {
             .filter(trial -> mayReplace(trial, asRead))
             .toList();
     PlaceTrial best = choose(review, trials, asRead);
-    List<Integer> counts = columnsOf(review, COUNT.parameterName()).boxed().toList();
-    best =
-        counts.isEmpty()
-            ? withLastSeat(review, best, read, fitting.getOrDefault(LAST_SEAT, List.of()), sample)
-            : withFirstSeat(best, read, counts, sample);
+    SeatBlockHints blocks = new SeatBlockHints(review, sample, read);
+    best = blocks.complete(best, fitting.getOrDefault(LAST_SEAT, List.of()));
     SortedMap<Integer, ImportColumnKind> found = new TreeMap<>(best.columns());
     for (ImportColumnKind kind : List.of(SECTION, ROW)) {
       for (int column : candidates.getOrDefault(kind, List.of())) {
@@ -108,9 +111,8 @@ final class PlaceColumnHints {
         }
       }
     }
-    if (counts.isEmpty() && best.has(FIRST_SEAT) && !best.has(LAST_SEAT) && !best.has(SEAT)) {
-      findBlockSize(review, best, sample).ifPresent(column -> found.putIfAbsent(column, COUNT));
-    }
+    blocks.findQuantity(best).ifPresent(column -> found.putIfAbsent(column, COUNT));
+    blocks.doubtNeighbours(found);
     found.keySet().removeAll(read.keySet());
     found.forEach((column, kind) -> propose(review, column, kind));
   }
@@ -125,7 +127,17 @@ final class PlaceColumnHints {
                 .formatted(review.profile(column).describe(), kind.parameterName())));
   }
 
-  private static IntStream columnsOf(ColumnReview review, String meaning) {
+  /** A refunded row's seats may have been sold again, which is no sign of a wrong column. */
+  private static List<SheetRow> currentLines(ColumnReview review) {
+    List<Integer> statuses = columnsOf(review, ColumnVocabulary.STATUS).boxed().toList();
+    List<SheetRow> current =
+        review.lines().stream()
+            .filter(row -> statuses.stream().noneMatch(at -> RowStatus.hasEnded(row.cell(at))))
+            .toList();
+    return current.isEmpty() ? review.lines() : current;
+  }
+
+  static IntStream columnsOf(ColumnReview review, String meaning) {
     List<String> meanings = review.proposedMeanings();
     return IntStream.range(0, meanings.size()).filter(at -> meanings.get(at).equals(meaning));
   }
@@ -150,11 +162,15 @@ final class PlaceColumnHints {
         column ->
             !asRead.columns().containsKey(column)
                 && ascending.computeIfAbsent(column, _ -> ascends(review.lines(), column));
-    PlaceTrial best = trials.stream().max(PlaceTrial.BY_FIT).orElse(asRead);
+    Comparator<PlaceTrial> byFit =
+        Comparator.comparingInt(PlaceTrial::placedRows)
+            .thenComparing(trial -> !seatsAllOnOne(review, trial))
+            .thenComparing(PlaceTrial.BY_FIT);
+    PlaceTrial best = trials.stream().max(byFit).orElse(asRead);
     PlaceTrial unnumbered =
         trials.stream()
-            .filter(trial -> !usesLineNumbers(trial, review.lines(), ascends))
-            .max(PlaceTrial.BY_FIT)
+            .filter(trial -> !usesLineNumbers(trial, review, ascends))
+            .max(byFit)
             .orElse(asRead);
     PlaceTrial chosen = 2 * unnumbered.placedRows() > best.placedRows() ? unnumbered : best;
     return chosen.placedRows() < asRead.placedRows() || chosen.places().equals(asRead.places())
@@ -162,7 +178,17 @@ final class PlaceColumnHints {
         : chosen;
   }
 
-  private static boolean ascends(List<SheetRow> lines, int column) {
+  private static boolean seatsAllOnOne(ColumnReview review, PlaceTrial trial) {
+    return trial.columns().entrySet().stream()
+        .anyMatch(column -> column.getValue() == SEAT && hasOnlyOnes(review, column.getKey()));
+  }
+
+  /** An export with a line for each ticket has the quantity 1 throughout, which is also a seat. */
+  private static boolean hasOnlyOnes(ColumnReview review, int column) {
+    return column >= 0 && review.lines().size() > 1 && review.profile(column).allMatch("1"::equals);
+  }
+
+  static boolean ascends(List<SheetRow> lines, int column) {
     return lines.size() > 1
         && ListCells.parseWhole(lines.getFirst().cell(column)) >= 0
         && IntStream.range(1, lines.size())
@@ -173,18 +199,19 @@ final class PlaceColumnHints {
   }
 
   /**
-   * Seats may ascend too, but they stand beside their row. Rows and sections do so only in a short
-   * list, as guests share them.
+   * Seats may ascend too, but they stand beside their row or quantity. Rows and sections do so only
+   * in a short list, as guests share them.
    */
   private static boolean usesLineNumbers(
-      PlaceTrial trial, List<SheetRow> lines, IntPredicate ascends) {
+      PlaceTrial trial, ColumnReview review, IntPredicate ascends) {
+    List<SheetRow> lines = review.lines();
     return trial.columns().keySet().stream()
         .filter(ascends::test)
         .anyMatch(
             column ->
                 (column == 0 && lines.getFirst().cell(column).equals("1"))
                     || (trial.columns().get(column) != SEAT && lines.size() > MAX_UNSHARED_ROWS)
-                    || trial.standsApart(column));
+                    || (trial.standsApart(column) && !hasOnlyOnes(review, column - 1)));
   }
 
   /** A section can take two columns, such as Balcony and Left, so it is always looked for. */
@@ -198,6 +225,7 @@ final class PlaceColumnHints {
             kind,
             columnsOf(review, "")
                 .filter(column -> !QuantityHints.isMeasure(review.profile(column)))
+                .filter(column -> !review.profile(column).headingHas(ENTRANCES))
                 .filter(column -> fits(kind, review.profile(column)))
                 .boxed()
                 .toList());
@@ -282,71 +310,10 @@ final class PlaceColumnHints {
     return all;
   }
 
-  private static SortedMap<Integer, ImportColumnKind> with(
+  static SortedMap<Integer, ImportColumnKind> with(
       SortedMap<Integer, ImportColumnKind> columns, int column, ImportColumnKind kind) {
     SortedMap<Integer, ImportColumnKind> more = new TreeMap<>(columns);
     more.put(column, kind);
     return more;
-  }
-
-  /**
-   * Adds a column that turns single seats into blocks. Many numbers would, such as an age, so it
-   * must either complete a column headed as the first seat, or directly follow an unknown one.
-   * Unknown blocks that begin at different seats hardly all end at the same one.
-   */
-  private PlaceTrial withLastSeat(
-      ColumnReview review,
-      PlaceTrial best,
-      Map<Integer, ImportColumnKind> read,
-      List<Integer> candidates,
-      PlaceSample sample) {
-    boolean beginAlike =
-        best.columns().entrySet().stream()
-            .filter(column -> column.getValue() == SEAT || column.getValue() == FIRST_SEAT)
-            .allMatch(column -> review.profile(column.getKey()).isConstant());
-    return candidates.stream()
-        .filter(column -> !best.columns().containsKey(column))
-        .filter(
-            column ->
-                read.containsValue(FIRST_SEAT)
-                    || (best.columns().get(column - 1) == SEAT
-                        && !read.containsValue(SEAT)
-                        && (beginAlike || !review.profile(column).isConstant())))
-        .map(column -> sample.trial(with(best.columns(), column, LAST_SEAT)))
-        .filter(blocks -> blocks.placedRows() >= best.placedRows())
-        .filter(blocks -> !blocks.places().equals(best.places()))
-        .max(PlaceTrial.BY_FIT)
-        .orElse(best);
-  }
-
-  /** A first seat without a last one needs a quantity, even if all guests have the same. */
-  private OptionalInt findBlockSize(ColumnReview review, PlaceTrial best, PlaceSample sample) {
-    return columnsOf(review, "")
-        .filter(column -> !best.columns().containsKey(column))
-        .filter(column -> QuantityHints.isQuantity(review.profile(column)))
-        .filter(column -> !ascends(review.lines(), column))
-        .limit(MAX_CANDIDATES)
-        .filter(
-            column -> {
-              PlaceTrial blocks =
-                  sample.trial(best.columns(), row -> QuantityHints.sum(row, List.of(column)));
-              return blocks.hasRanges() && blocks.placedRows() >= best.placedRows();
-            })
-        .findFirst();
-  }
-
-  /** Beside a quantity, an unknown column with one seat for several people has the first seat. */
-  private PlaceTrial withFirstSeat(
-      PlaceTrial best,
-      Map<Integer, ImportColumnKind> read,
-      List<Integer> counts,
-      PlaceSample sample) {
-    if (read.containsValue(SEAT) || !best.has(SEAT) || best.has(LAST_SEAT) || best.hasRanges()) {
-      return best;
-    }
-    SortedMap<Integer, ImportColumnKind> columns = new TreeMap<>(best.columns());
-    columns.replaceAll((_, kind) -> kind == SEAT ? FIRST_SEAT : kind);
-    PlaceTrial blocks = sample.trial(columns, row -> QuantityHints.sum(row, counts));
-    return blocks.hasRanges() && blocks.placedRows() >= best.placedRows() ? blocks : best;
   }
 }

@@ -74,8 +74,7 @@ final class PlaceSample {
    * it would book A1 in the stalls for a guest whom the list puts on the balcony.
    */
   boolean contradicts(ColumnProfile column, ImportColumnKind kind, PlaceTrial trial) {
-    if (column.shape() == ValueShape.SMALL_NUMBER
-        || !column.allMatch(text -> labels.hasWordsOf(kind, text))) {
+    if (column.shape() == ValueShape.SMALL_NUMBER) {
       return false;
     }
     for (int at = 0; at < rows.size(); at++) {
@@ -83,6 +82,7 @@ final class PlaceSample {
       // Beside a seat that names its own section or row, as B2 does, the column is something else.
       String seat = cells(trial.columns(), rows.get(at), SEAT).findFirst().orElse("");
       if (!name.isEmpty()
+          && labels.hasWordsOf(kind, name)
           && trial.places().get(at).stream()
               .filter(object -> labels.omits(seat, kind, object))
               .anyMatch(object -> !labels.isIn(object, kind, name))) {

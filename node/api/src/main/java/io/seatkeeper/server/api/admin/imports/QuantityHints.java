@@ -30,7 +30,9 @@ final class QuantityHints {
       Pattern.compile(
           "adult|child|kid|senior|student|concession|reduced|erwachs|kind|ermass|enfant|nino|bambin");
   private static final Pattern MEASURES =
-      Pattern.compile("age$|alter$|year|jahr|rating|score|price|fee|paid|amount|total");
+      Pattern.compile("age$|alter$|year|jahr|rating|score|price|fee|amount");
+  private static final Pattern SUMS = Pattern.compile("paid|total");
+  private static final Pattern PLACES = Pattern.compile("seat|row$");
   private static final Pattern IDENTIFIES = Pattern.compile("id$|last|position|room|zimmer");
   private static final Pattern NUMBERS = Pattern.compile("n[or]$|num");
   private static final int MAX_PARTY = 20;
@@ -73,7 +75,8 @@ final class QuantityHints {
 
   /** Whether a column is headed as an age, a price or the like, which is no count and no place. */
   static boolean isMeasure(ColumnProfile column) {
-    return column.shape() == ValueShape.SMALL_NUMBER && column.headingHas(MEASURES);
+    return column.shape() == ValueShape.SMALL_NUMBER
+        && (column.headingHas(MEASURES) || (column.headingHas(SUMS) && !column.headingHas(PLACES)));
   }
 
   private boolean countsPeople(ColumnProfile column) {

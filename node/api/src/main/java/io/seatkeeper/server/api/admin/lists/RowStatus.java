@@ -48,6 +48,11 @@ public enum RowStatus {
         : UNPAID_WORDS.contains(word) ? UNPAID : UNKNOWN;
   }
 
+  /** Whether a value says that its row is cancelled, refunded, expired or declined. */
+  public static boolean hasEnded(String cell) {
+    return of(cell) == ENDED;
+  }
+
   /** Whether a value says that its row is cancelled, unpaid or used up. */
   public static boolean isWarning(String cell) {
     return of(cell) == ENDED || of(cell) == UNPAID || isUsedUp(cell);

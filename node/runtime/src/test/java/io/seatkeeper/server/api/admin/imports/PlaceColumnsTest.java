@@ -125,6 +125,10 @@ class PlaceColumnsTest {
           house ; Name,Row,?,?|One,A,2,4-5|Two,B,1,7 ; name,row,,seat ; Stalls-A-4|Stalls-A-5|Stalls-B-7
           house ; Name,Row,?,Quantity|One,A,1,2|Two,B,5,1 ; name,row,first-seat,count ; Stalls-A-1|Stalls-A-2|Stalls-B-5
           house ; Name,Row,?,?,Quantity|One,A,1,2,2|Two,B,5,5,1 ; name,row,first-seat,,count ; Stalls-A-1|Stalls-A-2|Stalls-B-5
+          house ; Name,Row,Paid seat|One,A,5|Two,B,6 ; name,row,seat ; Stalls-A-5|Stalls-B-6
+          house ; Name,Row,?,?|One,A,1,5|Two,B,1,7 ; name,row,,seat ; Stalls-A-5|Stalls-B-7
+          house ; Name,Row,First seat,?,Status|One,A,1,2,refunded|Two,A,2,3,paid ; name,row,first-seat,last-seat,status ; Stalls-A-2|Stalls-A-3
+          house ; Name,Row,?,?,Status|One,A,1,2,refunded|Two,A,2,3,paid ; name,row,seat,last-seat,status ; Stalls-A-2|Stalls-A-3
           theatre ; Name,?,?|One,Stalls A,7|Two,Balcony Left A,3 ; name,row,seat ; Balcony Left-A-3|Stalls-A-7
           theatre ; Name,?,?,?,?,?,?,?,?|One,1,2,1,1,2,Stalls,A,7|Two,1,1,1,2,2,Stalls,A,9|Three,2,1,1,1,2,Stalls,A,8 ; name,,,,,,section,row,seat ; Stalls-A-7|Stalls-A-8|Stalls-A-9
           """)
@@ -193,6 +197,34 @@ class PlaceColumnsTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          house ; Name,Row,First seat,?|One,A,1,2|Two,B,3,4|Three,A,5,66 ; 4
+          house ; Name,Row,?,?|One,A,1,2|Two,B,3,4|Three,A,5,66 ; 4
+          house ; Name,Row,?,Quantity|One,A,1,2|Two,B,3,2|Three,A,5,22 ; 4
+          theatre ; Name,?,Row,Seat|One,Stalls,C,1|Two,Balcony Left,C,2|Three,Stals,C,3 ; 3
+          """)
+  void shouldNotOverlookAColumnBecauseOfATypingError(String chart, String template, int line) {
+    TestShop shop = newEvent(chart);
+    String list = withUnknownHeadings(template);
+
+    Response response = upload(shop, answering(asked(upload(shop, "", list))), list);
+
+    assertThat(faults(response)).first().asString().startsWith("line " + line + ": ");
+  }
+
+  /** The 4 may be a price, a quantity or the last seat. */
+  @Test
+  void shouldAskAboutAConstantNumberBesideAnUnknownSeat() {
+    String list = withUnknownHeadings("Name,Row,?,?|One,A,1,4|Two,B,3,4");
+
+    assertThat(asked(upload(newEvent("house"), "", list)).getJsonArray("about"))
+        .containsExactly(3, 4);
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"7", "77"})
   void shouldReportAWrongSeatRatherThanBookTheLineNumbers(String seat) {
     TestShop shop = newEvent("house");
@@ -210,6 +242,7 @@ class PlaceColumnsTest {
           """
           numbered ; ?,Name,Seat|1,One,1-5|2,Two,2-6|3,Three,3-7|4,Four,4-8|5,Five,5-9 ; 1-5|2-6|3-7|4-8|5-9
           numbered ; Name,Seat,?|One,2-3,1|Two,4-6,1 ; 2-3|4-6
+          theatre ; Name,Entrance,Row,Seat|One,Balcony,C,1|Two,Balcony,C,2 ; Stalls-C-1|Stalls-C-2
           house ; Name,Row,First seat,Price|One,A,1,5|Two,B,2,5 ; Stalls-A-1|Stalls-B-2
           """)
   void shouldNotAskAboutOtherNumbersBesideCompletePlaces(
