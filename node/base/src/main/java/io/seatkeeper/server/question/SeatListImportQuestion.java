@@ -44,6 +44,8 @@ public record SeatListImportQuestion(
     PRICE_OR_CATEGORY,
     /** The seats of a row may stand in several orders. */
     ORDER,
+    /** The last number in each row of a plan in cells may be a seat or the row's total. */
+    ROW_TOTALS,
     /** The list has several venues. */
     VENUE,
     /** A list of buyers has several shows: which one is this event? */

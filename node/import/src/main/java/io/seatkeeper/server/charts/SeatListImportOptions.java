@@ -53,7 +53,9 @@ public record SeatListImportOptions(
     LISTED,
     COUNTED,
     /** Odd numbers to the left from the middle, even ones to the right. */
-    SIDES;
+    SIDES,
+    /** As listed, but each row of a plan in cells ends with the number of its seats. */
+    TOTALLED;
 
     /** Returns its name in the {@code order} option. */
     public String optionValue() {

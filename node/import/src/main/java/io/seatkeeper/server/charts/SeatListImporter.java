@@ -121,15 +121,10 @@ public final class SeatListImporter {
               .orElseGet(CellFills::new);
       return new ParsedList(
           new VenueAssembler(
-              SpreadsheetSeatPlanReader.read(
-                  all,
-                  fills,
-                  options.asking() == SeatListImportOptions.Asking.ALWAYS,
-                  categories,
-                  errors),
+              SpreadsheetSeatPlanReader.read(all, fills, options, categories, errors),
               errors,
               filter),
-          SeatListSampler.sample(all, 0, SeatListColumnMapping.fromOption(List.of())),
+          SpreadsheetSeatPlanReader.sample(all),
           categories.prices(),
           List.of());
     }

@@ -42,7 +42,7 @@ final class SeatOrderResolver {
    */
   SeatOrderResolver(
       Map<String, SeatListDrawingBuilder.Section> sections, @Nullable Order requestedOrder) {
-    this.requestedOrder = requestedOrder;
+    this.requestedOrder = requestedOrder == Order.TOTALLED ? Order.LISTED : requestedOrder;
     sections.forEach(
         (section, content) ->
             content.rows.forEach(

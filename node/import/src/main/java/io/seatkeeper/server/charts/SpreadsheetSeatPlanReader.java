@@ -6,11 +6,15 @@ import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
+import io.seatkeeper.server.charts.SeatListImportOptions.Order;
 import io.seatkeeper.server.plans.PaintedSeatPlan;
 import io.seatkeeper.server.plans.PlanColourLegend;
 import io.seatkeeper.server.plans.PlanFindings;
 import io.seatkeeper.server.plans.SpreadsheetSeatPlan;
 import io.seatkeeper.server.plans.SpreadsheetSeatPlan.Place;
+import io.seatkeeper.server.question.ListSample;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import io.seatkeeper.server.sheets.RowCollector;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +23,8 @@ import java.util.stream.IntStream;
 
 /** Converts a spreadsheet seating plan to a drawing, positioning each seat at its cell. */
 final class SpreadsheetSeatPlanReader {
+  private static final int SHOWN_SEATS = 8;
+
   private SpreadsheetSeatPlanReader() {}
 
   /** Whether lines are a plan. One with headers is wider than they are. */
@@ -37,7 +43,7 @@ final class SpreadsheetSeatPlanReader {
   static Drawing read(
       List<SheetRow> lines,
       CellFills fills,
-      boolean asks,
+      SeatListImportOptions options,
       SeatListCategories categories,
       ImportErrors errors)
       throws RowCollector.TooMuchException {
@@ -58,7 +64,9 @@ final class SpreadsheetSeatPlanReader {
               + " colour the cells and save the file as .xlsx: CSV has no colours.");
       return SeatListDrawingBuilder.withPositions(Map.of(), categories, null).build("", "");
     }
-    PlanColourLegend legend = new PlanColourLegend(marked, fills, asks);
+    boolean asks = options.asking() == SeatListImportOptions.Asking.ALWAYS;
+    PlanColourLegend legend =
+        new PlanColourLegend(marked, fills, asks, options.order() == Order.TOTALLED);
     legend.meanings().forEach(categories::addColour);
     SpreadsheetSeatPlan plan = legend.plan();
     List<Place> places = plan.places();
@@ -107,6 +115,10 @@ final class SpreadsheetSeatPlanReader {
       notes.countMarkings(row.seats.getLast());
     }
     reportErrors(plan.findings(), errors);
+    PlanFindings.PossibleTotal doubtful = plan.findings().possibleTotal();
+    if (doubtful != null && options.order() == null) {
+      askAboutTotals(doubtful, sample(lines), asks, errors);
+    }
     reportNotes(plan, errors);
     reportNotes(legend, fills, errors);
     notes.report(errors);
@@ -115,6 +127,40 @@ final class SpreadsheetSeatPlanReader {
     return SeatListDrawingBuilder.withPositions(
             sections, categories, new Position(middle, stage / down))
         .build(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
+  }
+
+  /** The beginning of a plan, whose columns have no meanings. */
+  static ListSample sample(List<SheetRow> lines) {
+    return SeatListSampler.sample(lines, 0, SeatListColumnMapping.fromOption(List.of()));
+  }
+
+  private static void askAboutTotals(
+      PlanFindings.PossibleTotal row, ListSample sample, boolean asks, ImportErrors errors) {
+    List<String> numbers = row.numbers();
+    int from = Math.max(0, numbers.size() - SHOWN_SEATS);
+    String seats =
+        (from > 0 ? "… " : "") + String.join(" ", numbers.subList(from, numbers.size() - 1));
+    SeatListImportQuestion question =
+        new SeatListImportQuestion(
+            SeatListImportQuestion.Code.ROW_TOTALS,
+            "order",
+            Order.LISTED.optionValue(),
+            List.of(),
+            List.of(
+                new Choice(Order.LISTED.optionValue(), seats + " " + numbers.getLast()),
+                new Choice(Order.TOTALLED.optionValue(), seats)),
+            sample);
+    String doubt =
+        "The last number of each row, such as %s in line %d, may be a seat or the row's total."
+                .formatted(numbers.getLast(), row.line())
+            + " Specify order=listed for seats, or order=totalled for totals.";
+    if (asks) {
+      errors.add("line " + row.line(), "", ImportError.Code.UNCLEAR, doubt);
+      errors.setQuestion(question);
+    } else {
+      errors.addNote(doubt + " They were read as seats.");
+      errors.addOpenQuestion(question, doubt);
+    }
   }
 
   /** The least step from cell to cell: some leave a narrow one empty between all seats or rows. */

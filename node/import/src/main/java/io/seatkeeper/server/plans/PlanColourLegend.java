@@ -60,9 +60,9 @@ public final class PlanColourLegend {
   private final Map<Integer, Meaning> meanings = new LinkedHashMap<>();
   private final SpreadsheetSeatPlan plan;
 
-  public PlanColourLegend(List<SheetRow> lines, CellFills fills, boolean asks) {
+  public PlanColourLegend(List<SheetRow> lines, CellFills fills, boolean asks, boolean hasTotals) {
     this.fills = fills;
-    SpreadsheetSeatPlan withKey = SpreadsheetSeatPlan.of(lines, asks);
+    SpreadsheetSeatPlan withKey = SpreadsheetSeatPlan.of(lines, asks, hasTotals);
     Map<String, Set<Integer>> ofSections = new HashMap<>();
     Set<Integer> used = new LinkedHashSet<>();
     for (SpreadsheetSeatPlan.Place place : withKey.places()) {
@@ -77,7 +77,8 @@ public final class PlanColourLegend {
     plan =
         SpreadsheetSeatPlan.of(
             lines.stream().map(row -> extractLegend(row, withKey, used, ofSections)).toList(),
-            asks);
+            asks,
+            hasTotals);
     Set<Integer> left = plan.places().stream().map(this::colourOf).collect(Collectors.toSet());
     used.forEach(
         colour -> meanings.putIfAbsent(colour, new Meaning(colourName(colour), "", false)));

@@ -4,11 +4,15 @@ import io.seatkeeper.server.cells.ExampleCollector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The guesses, unread cells and ambiguities that the import of a seating plan reports. */
 public final class PlanFindings {
   /** A problem that prevents the import. */
   public record Ambiguity(int line, String message) {}
+
+  /** A row whose last number was read as a seat, but may be the count of the others. */
+  public record PossibleTotal(int line, List<String> numbers) {}
 
   private final List<Ambiguity> ambiguities = new ArrayList<>();
   private final ExampleCollector unread = new ExampleCollector();
@@ -20,6 +24,7 @@ public final class PlanFindings {
   private String ignoredNumbers = "";
   private boolean hasPrintedNumbers;
   private boolean hasCountedRows;
+  private @Nullable PossibleTotal possibleTotal;
 
   PlanFindings(boolean hasMarks) {
     this.hasMarks = hasMarks;
@@ -68,6 +73,14 @@ public final class PlanFindings {
 
   void addCountedRow() {
     hasCountedRows = true;
+  }
+
+  void addPossibleTotal(int line, List<String> numbers) {
+    possibleTotal = new PossibleTotal(line, numbers);
+  }
+
+  public @Nullable PossibleTotal possibleTotal() {
+    return possibleTotal;
   }
 
   public List<Ambiguity> ambiguities() {

@@ -39,8 +39,16 @@ final class PlanSideColumns {
         && cell.text().length() > 1;
   }
 
-  /** Skips and reports such columns, with their headings. */
-  static void skip(List<SpreadsheetSeatPlanRow> lines, Set<Integer> headed, PlanFindings findings) {
+  /**
+   * Skips and reports such columns, with their headings.
+   *
+   * @param hasTotals whether last numbers that may be seats or totals are totals
+   */
+  static void skip(
+      List<SpreadsheetSeatPlanRow> lines,
+      Set<Integer> headed,
+      boolean hasTotals,
+      PlanFindings findings) {
     List<SpreadsheetSeatPlanRow> rows =
         lines.stream().filter(SpreadsheetSeatPlanRow::isRow).toList();
     Set<Integer> beside = findStrayColumns(rows, headed);
@@ -53,7 +61,11 @@ final class PlanSideColumns {
             Role.SKIPPED);
       }
     }
-    skipTotalsAtRowEnds(rows, reported);
+    for (SpreadsheetSeatPlanRow row : PlanRowTotals.find(rows, hasTotals, findings)) {
+      Cell total = row.seats().getLast();
+      row.setRole(total::equals, Role.SKIPPED);
+      reported.add(total.column());
+    }
     int lastSeatColumn = 0;
     for (SpreadsheetSeatPlanRow row : rows) {
       for (Cell cell : row.filled()) {
@@ -147,63 +159,5 @@ final class PlanSideColumns {
       tally.outOfSequence += cell.isPlainNumber() && !continues ? 1 : 0;
       tally.alone += isAlone && at >= numbers.size() - 2 ? 1 : 0;
     }
-  }
-
-  /** Skips a last number that is, in nearly every row, the count of the seats before it. */
-  private static void skipTotalsAtRowEnds(
-      List<SpreadsheetSeatPlanRow> rows, Set<Integer> reported) {
-    List<SpreadsheetSeatPlanRow> totalled =
-        rows.stream().filter(row -> endsWithCount(row.seats())).toList();
-    long named = rows.stream().filter(PlanRowLabels::isNamed).count();
-    boolean labelsEndRows = totalled.stream().noneMatch(PlanSideColumns::hasLabelInAisle);
-    // In 5 3 1 2 4, the last seat is such a count, too.
-    if (totalled.size() > 1
-        && 4L * totalled.size() >= 3 * (named > 0 ? named : rows.size())
-        && !totalled.stream().allMatch(row -> mayEndWithSeat(row, labelsEndRows))) {
-      for (SpreadsheetSeatPlanRow row : totalled) {
-        Cell total = row.seats().getLast();
-        row.setRole(total::equals, Role.SKIPPED);
-        reported.add(total.column());
-      }
-    }
-  }
-
-  private static boolean endsWithCount(List<Cell> seats) {
-    return seats.size() > 2
-        && seats.getLast().isPlainNumber()
-        && seats.getLast().number() == seats.size() - 1;
-  }
-
-  private static boolean mayEndWithSeat(SpreadsheetSeatPlanRow row, boolean labelsEndRows) {
-    List<Cell> seats = row.seats();
-    Cell last = seats.getLast();
-    List<Cell> before = seats.subList(0, seats.size() - 1);
-    return last.continues(before.getLast())
-        && before.stream().noneMatch(seat -> seat.text().equals(last.text()))
-        && (last.touches(before.getLast())
-            || (mayFollowAisle(seats)
-                && !(labelsEndRows && hasLabelBetween(row, before.getLast(), last))));
-  }
-
-  /**
-   * A seat beyond an aisle counts on in the same direction, unless the row turns there from odd to
-   * even seats or back, as in 3 1 2 and 4 2 1 3. So 15 after 14 and 16 is a total.
-   */
-  private static boolean mayFollowAisle(List<Cell> seats) {
-    int last = seats.getLast().number();
-    int previous = seats.get(seats.size() - 2).number();
-    boolean wasRising = previous > seats.get(seats.size() - 3).number();
-    return wasRising == (last > previous) || previous == 1 || last == previous + 2;
-  }
-
-  /** The last number is left out, because it may be a total. */
-  private static boolean hasLabelInAisle(SpreadsheetSeatPlanRow row) {
-    List<Cell> seats = row.seats();
-    return hasLabelBetween(row, seats.getFirst(), seats.get(seats.size() - 2));
-  }
-
-  private static boolean hasLabelBetween(SpreadsheetSeatPlanRow row, Cell left, Cell right) {
-    return row.cells(Role.ROW_LABEL).stream()
-        .anyMatch(label -> label.column() > left.column() && label.column() < right.column());
   }
 }

@@ -94,28 +94,31 @@ public final class SpreadsheetSeatPlan {
    *
    * @param asks whether printed numbers that do not fit the marks are an error. Otherwise such a
    *     plan is numbered from the left, with a note
+   * @param hasTotals whether last numbers that may be seats or the rows' totals are totals
    */
-  public static SpreadsheetSeatPlan of(List<SheetRow> sheet, boolean asks) {
-    SpreadsheetSeatPlan plan = read(sheet, true);
+  public static SpreadsheetSeatPlan of(List<SheetRow> sheet, boolean asks, boolean hasTotals) {
+    SpreadsheetSeatPlan plan = read(sheet, true, hasTotals);
     if (asks || !plan.hasMarks || plan.findings.ambiguities().isEmpty()) {
       return plan;
     }
-    SpreadsheetSeatPlan counted = read(sheet, false);
+    SpreadsheetSeatPlan counted = read(sheet, false, hasTotals);
     counted.findings.addIgnoredNumbers(plan.findings.ambiguities().getFirst());
     return counted;
   }
 
-  private static SpreadsheetSeatPlan read(List<SheetRow> sheet, boolean usesRulers) {
+  private static SpreadsheetSeatPlan read(
+      List<SheetRow> sheet, boolean usesRulers, boolean hasTotals) {
     MarkedSeatPlan marks = MarkedSeatPlan.find(sheet);
     SpreadsheetSeatPlan plan = new SpreadsheetSeatPlan(marks != null);
     List<SpreadsheetSeatPlanRow> lines =
         marks == null ? sheet.stream().map(SpreadsheetSeatPlanRow::of).toList() : marks.read(sheet);
-    plan.assignRoles(lines, usesRulers);
+    plan.assignRoles(lines, usesRulers, hasTotals);
     plan.read(lines);
     return plan;
   }
 
-  private void assignRoles(List<SpreadsheetSeatPlanRow> lines, boolean usesRulers) {
+  private void assignRoles(
+      List<SpreadsheetSeatPlanRow> lines, boolean usesRulers, boolean hasTotals) {
     PlanNumberLines.skipSummaries(lines, findings);
     Set<Integer> headed = PlanSideColumns.findHeaded(lines);
     if (hasMarks) {
@@ -123,11 +126,11 @@ public final class SpreadsheetSeatPlan {
       PlanInlineNumbers.numberFromFirst(lines, headed, findings);
       PlanRowLabels.mark(lines, headed, findings);
       PlanInlineNumbers.markNumberedSeats(lines);
-      PlanSideColumns.skip(lines, headed, findings);
+      PlanSideColumns.skip(lines, headed, hasTotals, findings);
       PlanSeatNumbers.assign(lines, usesRulers, findings);
     } else {
       PlanRowLabels.mark(lines, headed, findings);
-      PlanSideColumns.skip(lines, headed, findings);
+      PlanSideColumns.skip(lines, headed, hasTotals, findings);
       PlanNumberLines.skipRulers(lines, findings);
     }
   }

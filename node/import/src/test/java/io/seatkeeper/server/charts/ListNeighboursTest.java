@@ -118,7 +118,7 @@ class ListNeighboursTest {
   @ParameterizedTest
   @CsvSource({"LISTED,A 2 1 4 3", "COUNTED,A 1 2 3 4", "SIDES,A 3 1 2 4"})
   void shouldStandAsSomebodySays(Order order, String expected) {
-    SeatListImportOptions options = new SeatListImportOptions("", "", List.of(), true, order, "");
+    SeatListImportOptions options = Lists.ordered(order);
 
     assertThat(Lists.neighbours(Lists.imported(row("2 1 4 3").getBytes(UTF_8), options)))
         .isEqualTo(expected);

@@ -23,6 +23,10 @@ final class Lists {
 
   private Lists() {}
 
+  static SeatListImportOptions ordered(SeatListImportOptions.Order order) {
+    return new SeatListImportOptions("", "", List.of(), true, order, "");
+  }
+
   static ImportResult read(byte[] list, SeatListImportOptions options) {
     return SeatListImporter.read(() -> new ByteArrayInputStream(list), options);
   }

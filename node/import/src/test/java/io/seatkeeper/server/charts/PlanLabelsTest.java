@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.charts.ImportResult.Success;
+import io.seatkeeper.server.charts.SeatListImportOptions.Order;
+import io.seatkeeper.server.question.SeatListImportQuestion;
+import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,7 +155,6 @@ class PlanLabelsTest {
       textBlock =
           """
           A,3,1,2,4,6,,5/B,5,3,1,2,4,6,8,,7 : A 3 1 2 4 6 | B 5 3 1 2 4 6 8
-          6,4,2,1,3,A,,5/8,6,4,2,1,3,5,B,,7 : A 6 4 2 1 3 | B 8 6 4 2 1 3 5
           A,7,5,3,1,2,4,,6/B,9,7,5,3,1,2,4,6,,8 : A 7 5 3 1 2 4 | A 6 | B 9 7 5 3 1 2 4 6 | B 8
           A,3,1,,2/B,5,3,1,,2,4/C,7,5,3,1,,2,4,6 : A 3 1 | A 2 | B 5 3 1 | B 2 4 | C 7 5 3 1 | C 2 4 6
           ,,3,1,A,2/,5,3,1,B,2,4/7,5,3,1,C,2,4,6 : A 3 1 | A 2 | B 5 3 1 | B 2 4 | C 7 5 3 1 | C 2 4 6
@@ -169,11 +171,40 @@ class PlanLabelsTest {
         .isEqualTo("Left-5 1 2 3 | Left-6 1 2 3 | Right-5 1 2 3 | Right-6 1 2 3 4");
   }
 
-  /** The values do not say whether the 4 is a seat beyond the aisle or the count of the others. */
+  /** The values do not say whether the last number is a seat or the count of the others. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ':',
+      textBlock =
+          """
+          5,3,1,2,A,4/5,3,1,2,B,4/5,3,1,2,C,4 : 5 3 1 2 4 : 15 : 12
+          A,7,5,3,1,,2,4,,6/B,7,5,3,1,,2,4,,6 : 7 5 3 1 2 4 6 : 14 : 12
+          6,4,2,1,3,A,,5/8,6,4,2,1,3,5,B,,7 : 6 4 2 1 3 5 : 14 : 12
+          A,5,3,1,2,,,4/B,7,5,3,1,2,4,6 : 5 3 1 2 4 : 12 : 10
+          """)
+  void shouldAskWhetherLastNumbersAreSeatsOrTotals(
+      String plan, String firstRow, int asSeats, int asTotals) {
+    byte[] file = plan.replace('/', '\n').getBytes(UTF_8);
+
+    SeatListImportQuestion question = Lists.refused(file, Lists.ASKING).question();
+
+    assertThat(question.code()).isEqualTo(SeatListImportQuestion.Code.ROW_TOTALS);
+    assertThat(question.choices())
+        .containsExactly(
+            new Choice("listed", firstRow),
+            new Choice("totalled", firstRow.replaceFirst(" .$", "")));
+    assertThat(Lists.imported(file, Lists.ordered(Order.LISTED)).venue().spotCount())
+        .isEqualTo(asSeats);
+    assertThat(Lists.imported(file, Lists.ordered(Order.TOTALLED)).venue().spotCount())
+        .isEqualTo(asTotals);
+  }
+
   @Test
-  void shouldSayThatItTookTheNumbersAfterTheLabelsForTotals() {
-    assertThat(imported("5,3,1,2,A,4/5,3,1,2,B,4/5,3,1,2,C,4").notes())
-        .anyMatch(note -> note.contains("column 6 (numbers that are not seats)"));
+  void shouldKeepLastNumbersThatMayBeTotalsAndSaySoIfItMayNotAsk() {
+    Success plan = imported("5,3,1,2,A,4/5,3,1,2,B,4");
+
+    assertThat(Lists.neighbours(plan)).isEqualTo("A 5 3 1 2 | A 4 | B 5 3 1 2 | B 4");
+    assertThat(plan.openQuestions()).singleElement().asString().contains("order=totalled");
   }
 
   @Test

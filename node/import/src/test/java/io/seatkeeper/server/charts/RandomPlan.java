@@ -173,6 +173,10 @@ final class RandomPlan {
     return labels;
   }
 
+  boolean hasTotals() {
+    return hasTotals;
+  }
+
   String csv() {
     return lines.stream()
         .map(

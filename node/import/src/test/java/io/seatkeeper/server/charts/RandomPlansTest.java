@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.charts.ImportResult.Success;
+import io.seatkeeper.server.charts.SeatListImportOptions.Order;
 import io.seatkeeper.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,13 +21,22 @@ class RandomPlansTest {
     for (long seed = first; seed < first + PLANS; seed++) {
       RandomPlan plan = new RandomPlan(new SplittableRandom(seed));
 
-      ImportResult result = Lists.read(plan.csv().getBytes(UTF_8), SeatListImportOptions.NONE);
+      ImportResult result = read(plan);
 
       assertThat(result).as("seed %d%n%s", seed, plan.csv()).isInstanceOf(Success.class);
       assertThat(Lists.runs(((Success) result).venue()).stream().flatMap(List::stream).sorted())
           .as("seed %d%n%s", seed, plan.csv())
           .isEqualTo(plan.labels().stream().sorted().toList());
     }
+  }
+
+  /** Answers the one question that a plan may raise, as its author would. */
+  private static ImportResult read(RandomPlan plan) {
+    byte[] file = plan.csv().getBytes(UTF_8);
+    ImportResult result = Lists.read(file, SeatListImportOptions.NONE);
+    return result instanceof Success success && !success.openQuestions().isEmpty()
+        ? Lists.read(file, Lists.ordered(plan.hasTotals() ? Order.TOTALLED : Order.LISTED))
+        : result;
   }
 
   /** With one more odd seat than even ones, each row's last number counts the seats before it. */
@@ -55,7 +65,10 @@ class RandomPlansTest {
         plan.append('\n');
       }
 
-      assertThat(Lists.runs(Lists.imported(plan.toString()).venue()).stream().flatMap(List::stream))
+      assertThat(
+              Lists.runs(Lists.imported(plan.toString().getBytes(UTF_8), Lists.ASKING).venue())
+                  .stream()
+                  .flatMap(List::stream))
           .as("seed %d%n%s", seed, plan)
           .containsExactlyInAnyOrderElementsOf(labels);
     }

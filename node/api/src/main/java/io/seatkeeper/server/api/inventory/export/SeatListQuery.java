@@ -78,7 +78,7 @@ public final class SeatListQuery {
             .orElseThrow(
                 () ->
                     Problems.invalidQuery(
-                        ORDER, "Use order=listed, order=counted or order=sides."));
+                        ORDER, "Use order=listed, order=counted, order=sides or order=totalled."));
   }
 
   /** Parses the parameter {@code columns} of any kind of list; empty if it is absent. */
