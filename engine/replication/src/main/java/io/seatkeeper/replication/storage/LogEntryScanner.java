@@ -86,27 +86,38 @@ final class LogEntryScanner {
     }
     // An entry that begins with a sector's last byte loses only that byte with the sector, which
     // must not be taken for a changed length.
-    boolean lacksFirstSector = isZero(position, Math.min(bytes.length, sectorEnd(position)));
-    return lacksFirstSector || (!isIntactWithOtherLength() && hasEmptySector());
+    return isZeroToSectorEnd(position) || (!isIntactWithOtherLength() && hasEmptySector());
   }
 
   /**
-   * Steps over an entry that is whole but for a first byte of zero, and puts that byte back into
-   * the array. The checksum says which it was.
+   * Steps over an entry that is whole but for its first or last byte, if that is all it has of a
+   * sector that may never have reached the disk. Puts the byte back into the array: the checksum
+   * says which it was.
    */
-  boolean nextEntryWithFirstByteRestored(long index) {
-    int start = position;
-    if (start >= bytes.length || bytes[start] != 0) {
+  boolean nextEntryWithByteRestored(long index) {
+    if (sectorEnd(position) == position + 1 && nextEntryWithByteRestored(index, position)) {
+      return true;
+    }
+    if (!readLength(position)) {
       return false;
     }
+    int last = contentEnd + CHECKSUM_BYTES - 1;
+    return last % SECTOR_BYTES == 0 && nextEntryWithByteRestored(index, last);
+  }
+
+  private boolean nextEntryWithByteRestored(long index, int at) {
+    if (at >= bytes.length || !isZeroToSectorEnd(at)) {
+      return false;
+    }
+    int start = position;
     for (int value = 1; value < 256; value++) {
-      bytes[start] = (byte) value;
+      bytes[at] = (byte) value;
       if (nextEntry(index) && isReadable()) {
         return true;
       }
       position = start;
     }
-    bytes[start] = 0;
+    bytes[at] = 0;
     return false;
   }
 
@@ -162,6 +173,10 @@ final class LogEntryScanner {
       from = to;
     }
     return false;
+  }
+
+  private boolean isZeroToSectorEnd(int from) {
+    return isZero(from, Math.min(bytes.length, sectorEnd(from)));
   }
 
   private static int sectorEnd(int at) {

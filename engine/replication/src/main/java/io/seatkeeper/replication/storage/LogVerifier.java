@@ -63,8 +63,9 @@ public final class LogVerifier {
     }
 
     /**
-     * An entry that lacks only its first byte may as well have been acknowledged and then damaged.
-     * Keeping it is right in both cases.
+     * An entry that lacks only one byte may as well have been acknowledged and then damaged.
+     * Keeping it is right in both cases. Whichever of these writes a power cut loses, the next
+     * start comes to the same log.
      */
     private boolean complete() throws IOException {
       byte[] bytes = Files.readAllBytes(file);
@@ -72,10 +73,7 @@ public final class LogVerifier {
       List<Segment> own = new ArrayList<>();
       addSegment(own, file);
       long index = own.getFirst().start();
-      while (scanner.nextEntry(index)) {
-        index++;
-      }
-      while (scanner.nextEntryWithFirstByteRestored(index)) {
+      while (scanner.nextEntry(index) || scanner.nextEntryWithByteRestored(index)) {
         index++;
       }
       int start = Math.toIntExact(position);
@@ -83,7 +81,7 @@ public final class LogVerifier {
         return false;
       }
       LOGGER.warn(
-          "{} lacks the first byte of its last entry, at {}; restoring it.", file, position);
+          "{} lacks one byte of the entry at {}; restoring it from the checksum.", file, position);
       try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
         // Part of a further entry may follow.
         channel.truncate(scanner.position());
@@ -222,20 +220,22 @@ public final class LogVerifier {
           segment.file() + " is damaged at byte 0: it has no log header.");
     }
     long index = segment.start();
-    while (scanner.nextEntry(index)) {
-      index++;
-    }
-    while (!scanner.isAtEnd()) {
-      requireTorn(segment, scanner, index);
+    while (true) {
+      while (scanner.nextEntry(index)) {
+        index++;
+      }
+      if (scanner.isAtEnd()) {
+        return index;
+      }
       if (tornTail == null) {
         tornTail = new TornTail(segment.file(), scanner.position());
       }
-      if (!scanner.nextEntryWithFirstByteRestored(index)) {
-        break;
+      if (!segment.isOpen() || !scanner.nextEntryWithByteRestored(index)) {
+        requireTorn(segment, scanner, index);
+        return index;
       }
       index++;
     }
-    return index;
   }
 
   private static void requireTorn(Segment segment, LogEntryScanner scanner, long index) {

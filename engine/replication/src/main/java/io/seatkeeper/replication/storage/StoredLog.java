@@ -29,7 +29,7 @@ public final class StoredLog {
       LogEntryScanner scanner = new LogEntryScanner(Files.readAllBytes(segment.file()));
       for (long index = segment.start();
           scanner.hasHeader()
-              && (scanner.nextEntry(index) || scanner.nextEntryWithFirstByteRestored(index));
+              && (scanner.nextEntry(index) || scanner.nextEntryWithByteRestored(index));
           index++) {
         if (index >= from) {
           visitor.visit(scanner.content());
