@@ -170,6 +170,34 @@ class DataDirectoryTest {
         .withMessageContaining("older or shorter than its marker");
   }
 
+  /** The start before this one was cut short while it deleted the log, the oldest file first. */
+  @Test
+  void shouldStartWithOnlyATornEntryBeforeAFetchedSnapshot() throws IOException {
+    try (Node node = open(directory)) {
+      submit(node, book("b"));
+    }
+    SnapshotStore store = SnapshotStore.open(directory.resolve("snapshots"));
+    SnapshotId newest = requireNonNull(store.newest());
+    store.adopt(newest, store.file(newest));
+    for (Path closed : Nodes.files(directory, "log_0-.*")) {
+      Files.delete(closed);
+    }
+    Path last = Nodes.files(directory, "log_inprogress_.*").getLast();
+    byte[] torn = Arrays.copyOf(Files.readAllBytes(last), 1024);
+    Arrays.fill(torn, 16, torn.length, (byte) 0);
+    // A length that reaches into the second sector, which is missing.
+    torn[8] = (byte) 0xd0;
+    torn[9] = 0x05;
+    Files.write(last, torn);
+
+    try (Node node = open(directory)) {
+      submit(node, book("c"));
+    }
+    try (Node node = open(directory)) {
+      assertThat(orders(node)).hasSize(3);
+    }
+  }
+
   @Test
   void shouldRefuseALogWithoutTheSnapshotsItNeeds() throws IOException {
     try (Node node = open(directory)) {

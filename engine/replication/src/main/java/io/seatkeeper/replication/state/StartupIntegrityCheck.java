@@ -36,7 +36,7 @@ public final class StartupIntegrityCheck {
         && store.isAdopted(newest)) {
       // The node was behind the leader's log, and its own did not yet go on after the snapshot. The
       // library would append to what is older, and find a gap.
-      if (log.last() >= log.first()) {
+      if (log.last() >= log.first() || log.tornTail() != null) {
         LogVerifier.deleteSegments(logDirectory);
       }
       LogVerifier.makeDurable(logDirectory);
