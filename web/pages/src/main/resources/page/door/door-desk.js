@@ -10,7 +10,7 @@ import { importedTicketOf, oldTicketOf, verdictOn } from './door-verdict.js';
 /**
  * @typedef {import('./door-verdict.js').Verdict} Verdict
  * @typedef {import('./door-scans.js').Ticket} Ticket
- * @typedef {{entrance: string, until: string, now: number, ticketKey: string, events: import('./door-event.js').About[]}} Door
+ * @typedef {{entrance: string, until: string, now: number, ticketKey: string, ticketKeys?: import('./ticket-code.js').TicketKey[], events: import('./door-event.js').About[]}} Door
  * @typedef {{pass: string, phone: string, event: string, scans: string[]}} Left scans of a door where the phone stood before
  * @typedef {{event: DoorEvent, ticket: Ticket}} Twice
  */
@@ -137,7 +137,8 @@ export class DoorDesk {
       await this.forget();
       return;
     }
-    this.check = new TicketCheck(door.ticketKey);
+    // A door that an earlier release has stored on the phone has only one key.
+    this.check = new TicketCheck(door.ticketKeys ?? [{ publicKey: door.ticketKey, retired: false }]);
     const events = door.events.map((about) => new DoorEvent(about, this.phone, door.entrance, this.store));
     await Promise.all(events.map((event) => event.load()));
     this.events = events;
@@ -195,10 +196,22 @@ export class DoorDesk {
       const chartVersion = house?.chartVersion ?? 0;
       const list = await unlessCutOff(askNode('/places', { pass: this.pass, event: event.about.event, chartVersion, versions }));
       if (list) {
+        await this.learnKeys(list.ticketKeys);
         await event.learn(list);
       }
     }
     this.placesAt = Date.now();
+  }
+
+  /** @param {import('./ticket-code.js').TicketKey[] | undefined} ticketKeys absent from a node of an earlier release */
+  async learnKeys(ticketKeys) {
+    if (this.door && ticketKeys && JSON.stringify(ticketKeys) !== JSON.stringify(this.check?.keys)) {
+      const check = new TicketCheck(ticketKeys);
+      await check.verifier;
+      this.check = check;
+      this.door = { ...this.door, ticketKeys };
+      await this.keep(this.door);
+    }
   }
 
   /** Sends what was noted at doors where the phone stood before. */
@@ -256,7 +269,8 @@ export class DoorDesk {
     if (verdict.good && verdict.event && verdict.ticket) {
       await this.note(verdict.event, verdict.ticket, goingOut ? OUT : IN, false);
     }
-    if (verdict.isNew) {
+    // A code that seems to be somebody else's may have a key that is newer than the list.
+    if (verdict.isNew || verdict.reason === 'notOurs') {
       this.placesAt = 0;
     }
     return verdict;

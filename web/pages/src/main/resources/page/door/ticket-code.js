@@ -53,15 +53,34 @@ async function downloadVerifier(spki) {
   return (message, signature) => key.verify(new Int8Array(sha256(message)), new Int8Array(signature));
 }
 
-/** Checks codes with the public key of a workspace's tickets. */
+/** @typedef {{publicKey: string, retired: boolean}} TicketKey the key is SPKI in base64 */
+
+/** Checks codes with the public keys of a workspace's tickets. */
 export class TicketCheck {
-  /** @param {string} key SPKI in base64 */
-  constructor(key) {
-    const spki = Uint8Array.from(atob(key), (letter) => letter.charCodeAt(0));
+  /** @param {TicketKey[]} keys */
+  constructor(keys) {
+    this.keys = keys;
     /** Whether codes can be checked offline. Browsers offer Web Crypto only over HTTPS. */
     this.isReady = Boolean(globalThis.crypto?.subtle);
-    this.verifier = this.isReady ? Promise.resolve(webCryptoVerifier(spki)) : downloadVerifier(spki);
+    this.verifier = Promise.all(keys.map(({ publicKey }) => {
+      const spki = Uint8Array.from(atob(publicKey), (letter) => letter.charCodeAt(0));
+      return this.isReady ? webCryptoVerifier(spki) : downloadVerifier(spki);
+    }));
     this.verifier.then(() => { this.isReady = true; });
+  }
+
+  /**
+   * The key that has signed a message.
+   * @param {Uint8Array<ArrayBuffer>} message
+   * @param {Uint8Array<ArrayBuffer>} signature
+   */
+  async signerOf(message, signature) {
+    for (const [at, verify] of (await this.verifier).entries()) {
+      if (await verify(message, signature)) {
+        return this.keys[at];
+      }
+    }
+    return null;
   }
 
   /**
@@ -77,15 +96,16 @@ export class TicketCheck {
     const message = new Uint8Array(PURPOSE.length + CONTENT_BYTES);
     message.set(PURPOSE);
     message.set(bytes.subarray(0, CONTENT_BYTES), PURPOSE.length);
-    const verify = await this.verifier;
-    return await verify(message, bytes.slice(CONTENT_BYTES))
+    const signer = await this.signerOf(message, bytes.slice(CONTENT_BYTES));
+    return signer
       ? {
         event: numberAt(bytes, 0, 4),
         object: numberAt(bytes, 4, 3),
         ordinal: numberAt(bytes, 7, 2),
         order: numberAt(bytes, 9, 5),
         ticketType: numberAt(bytes, 14, 1),
-        seconds: numberAt(bytes, 15, 4),
+        // A retired key signs no new sale, so its codes count as older than any list.
+        seconds: signer.retired ? 0 : numberAt(bytes, 15, 4),
       }
       : null;
   }

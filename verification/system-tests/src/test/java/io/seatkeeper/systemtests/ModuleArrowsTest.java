@@ -122,10 +122,11 @@ class ModuleArrowsTest {
           "admin.archive",
           "admin.analytics",
           "admin.seatsio",
+          "admin.idempotency",
           "admin.setup",
           "admin.staff",
           "admin.access",
-          "admin.idempotency",
+          "admin.signing",
           "admin.kinds",
           "admin.restore",
           "admin.openapi");

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.server.http.SavedKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static io.seatkeeper.systemtests.TwoCells.column;
 import static io.seatkeeper.systemtests.TwoCells.createIn;
@@ -160,6 +161,7 @@ class RestoredCellTest {
     node.closeWithBackup();
     return ClusterRestore.restore(
         RestorePoint.find(backupOf(node), wallMillis),
+        SavedKeys.of(node),
         folder.resolve("from-" + backupOf(node).getFileName()),
         true,
         node.time());

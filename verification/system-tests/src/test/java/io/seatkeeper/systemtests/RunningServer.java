@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
@@ -103,8 +104,9 @@ final class RunningServer implements AutoCloseable {
     time.advance(Duration.ofSeconds(1));
     later.run();
     stop();
+    SealingKeys saved = SealingKeys.read(dataDirectory.resolve(SealingKeys.FILE));
     DurableFiles.deleteTree(dataDirectory);
-    var _ = ClusterRestore.restore(RestorePoint.find(backups, point), dataDirectory, true, time);
+    var _ = ClusterRestore.restore(RestorePoint.find(backups, point), saved, dataDirectory, true, time);
     startAgain();
   }
 

@@ -163,7 +163,10 @@ public enum VersionedFeature {
   ORDER_SOURCES(29),
 
   /** A restore books standing places in the channels that sold them. */
-  RESTORED_ALLOCATIONS(30);
+  RESTORED_ALLOCATIONS(30),
+
+  /** Secrets are sealed, and signing keys have versions. Older nodes could use neither. */
+  SEALED_SECRETS(31);
 
   private final int since;
 

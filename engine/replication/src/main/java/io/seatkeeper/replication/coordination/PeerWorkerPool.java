@@ -106,6 +106,14 @@ public final class PeerWorkerPool implements WorkerPool {
         .map(node -> new Peer(this, node.address(), kind));
   }
 
+  @Override
+  public List<Worker> others(String kind) {
+    return cluster.reachableNodes().stream()
+        .skip(1)
+        .<Worker>map(node -> new Peer(this, node.address(), kind))
+        .toList();
+  }
+
   private boolean isSuspended(PeerStatus node, String kind) {
     suspendedNanos.values().removeIf(since -> time.nanos() - since > SUSPENSION.toNanos());
     return suspendedNanos.containsKey(new Peer(this, node.address(), kind));

@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.coordination;
 
 import io.seatkeeper.replication.peer.PeerService;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -29,6 +30,11 @@ public interface WorkerPool {
   /** The leader of a log, for work that one node must do for all; empty for this node or none. */
   default Optional<Worker> leaderOf(String log, String kind) {
     return Optional.empty();
+  }
+
+  /** Every other reachable node of this cell. */
+  default List<Worker> others(String kind) {
+    return List.of();
   }
 
   /** Another node, for one kind of work. */

@@ -58,6 +58,8 @@ public final class Api implements AutoCloseable {
         new RushThrottle(context.shards(), context.metrics(), context.background(), context.time());
     context.readModel().start(context.scheduler(), context.metrics());
     replicator().awaitFirstCopy();
+    features.signingKeys().awaitKeys();
+    features.signingKeys().start(context.scheduler());
     // It serves the stored certificate, and orders none in quarantine.
     features.setup().start(context.scheduler());
     quarantine =
@@ -65,7 +67,7 @@ public final class Api implements AutoCloseable {
             context.restores(),
             context.scheduler(),
             features.features().stream()
-                .filter(feature -> feature != features.setup())
+                .filter(feature -> feature != features.setup() && feature != features.signingKeys())
                 .<Consumer<Scheduler>>map(feature -> feature::start)
                 .toList());
     idempotency =
@@ -74,7 +76,8 @@ public final class Api implements AutoCloseable {
             context.events(),
             context.dispatcher(),
             context.time(),
-            context.cells().moves());
+            context.cells().moves(),
+            context.keyring());
     eviction = idempotency.start(context.scheduler());
   }
 

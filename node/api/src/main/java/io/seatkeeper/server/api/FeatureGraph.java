@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.admin.runs.RunsFeature;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioFeature;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.admin.setup.SetupFeature;
+import io.seatkeeper.server.api.admin.signing.SigningKeysFeature;
 import io.seatkeeper.server.api.admin.staff.StaffFeature;
 import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
 import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
@@ -59,6 +60,7 @@ final class FeatureGraph {
   private final CustomTextsFeature texts;
   private final PaymentsFeature payments;
   private final SetupFeature setup;
+  private final SigningKeysFeature signingKeys;
   private final List<ApiFeature> features = new ArrayList<>();
 
   FeatureGraph(
@@ -308,6 +310,7 @@ final class FeatureGraph {
             mails.abandonedMails()));
     StaffFeature staff =
         register(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
+    signingKeys = register(new SigningKeysFeature(context, keys, cells.replicator()));
     register(new NodeFeature(context, keys, condition, staff.login()));
     moves =
         register(
@@ -330,6 +333,10 @@ final class FeatureGraph {
 
   SetupFeature setup() {
     return setup;
+  }
+
+  SigningKeysFeature signingKeys() {
+    return signingKeys;
   }
 
   PageTheme pageTheme() {

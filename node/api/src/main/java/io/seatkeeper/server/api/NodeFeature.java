@@ -12,7 +12,8 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 /** The routes for the node itself, API keys and sessions. */
 final class NodeFeature extends ApiFeature {
   NodeFeature(ApiContext context, ApiKeyCache keys, NodeCondition condition, StaffLogin staff) {
-    addRoutes(new KeyEndpoints(context.shards(), context.dispatcher(), keys).routes());
+    addRoutes(
+        new KeyEndpoints(context.shards(), context.dispatcher(), keys, context.keyring()).routes());
     addRoutes(
         new SessionEndpoints(
                 context.catalogue(),

@@ -8,6 +8,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.security.MessageDigest;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -40,9 +43,20 @@ public final class ApiKeyCache {
   private final Supplier<List<WorkspaceView>> workspaces;
   private final Supplier<List<StoredDocument>> documents;
   private final LongSupplier stateIndex;
+  private final @Nullable Keyring keyring;
+  private final Map<String, PresentedKey> presented = new ConcurrentHashMap<>();
   private final @Nullable String operatorKeyHash;
   private volatile KeyRing ring =
       new KeyRing(-1, KeySnapshot.NOTHING, Map.of(), Map.of(), new SessionVerifier());
+
+  /** An owner key that was used while its {@linkplain BuyerSecrets buyer secret} was missing. */
+  public record PresentedKey(String workspace, String verifier, String buyerSecret) {
+    /** Keeps the secret out of logs. */
+    @Override
+    public String toString() {
+      return "a key of " + workspace;
+    }
+  }
 
   /** A snapshot of the API keys, staff grants and revoked sessions. */
   private record KeySnapshot(List<WorkspaceView> workspaces, List<StoredDocument> documents) {
@@ -74,13 +88,13 @@ public final class ApiKeyCache {
   }
 
   /**
-   * Creates a cache without staff grants, revoked sessions or an operator key.
+   * Creates a cache without staff grants, revoked sessions, versions of keys or an operator key.
    *
    * @param workspaces reads all workspaces; may block
    * @param stateIndex the log index of the state, cheap
    */
   public ApiKeyCache(Supplier<List<WorkspaceView>> workspaces, LongSupplier stateIndex) {
-    this(workspaces, List::of, stateIndex, null, mode -> mode == Mode.TEST);
+    this(workspaces, List::of, stateIndex, null, null, mode -> mode == Mode.TEST);
   }
 
   /**
@@ -95,11 +109,13 @@ public final class ApiKeyCache {
       Supplier<List<WorkspaceView>> workspaces,
       Supplier<List<StoredDocument>> documents,
       LongSupplier stateIndex,
+      @Nullable Keyring keyring,
       @Nullable String operatorKey,
       Predicate<Mode> pageSells) {
     this.workspaces = workspaces;
     this.documents = documents;
     this.stateIndex = stateIndex;
+    this.keyring = keyring;
     this.pageSells = pageSells;
     this.operatorKeyHash = operatorKey == null ? null : WorkspaceKeys.hash(operatorKey);
   }
@@ -107,8 +123,26 @@ public final class ApiKeyCache {
   /** Returns null on a cache miss; does not block. */
   public @Nullable Credential lookUp(String key) {
     String hash = WorkspaceKeys.hash(key);
+    Credential found = findByHash(hash);
+    if (found == null) {
+      found = findByHash(WorkspaceKeys.verifierOf(hash));
+      if (found != null && keyring != null && keyring.lacksBuyerSecret(found.keyHash())) {
+        presented.put(found.keyHash(), new PresentedKey(found.workspace(), found.keyHash(), hash));
+      }
+    }
+    return found;
+  }
+
+  private @Nullable Credential findByHash(String hash) {
     Credential found = ring.byHash.get(hash);
     return found != null && sameHash(found.keyHash(), hash) ? found : null;
+  }
+
+  /** Returns the keys whose buyer secrets can be stored again, each once. */
+  public List<PresentedKey> takePresentedKeys() {
+    List<PresentedKey> taken = List.copyOf(presented.values());
+    taken.forEach(key -> presented.remove(key.verifier()));
+    return taken;
   }
 
   /** The documents with the ended sessions and the staff grants of all workspaces. */
@@ -164,6 +198,9 @@ public final class ApiKeyCache {
       return;
     }
     KeySnapshot read = new KeySnapshot(workspaces.get(), documents.get());
+    if (keyring != null) {
+      keyring.refresh();
+    }
     ring = read.equals(ring.snapshot) ? ring.withIndex(index) : buildRing(index, read);
   }
 
@@ -172,12 +209,14 @@ public final class ApiKeyCache {
     Map<String, String> issuers = new HashMap<>();
     SessionVerifier sessions = new SessionVerifier();
     for (WorkspaceView workspace : read.workspaces) {
-      byte[] tokenSecret = workspace.tokenSecret().toArray();
+      byte[] salt = workspace.tokenSecret().toArray();
+      SigningKeys signing =
+          keyring == null ? SigningKeys.of(salt) : keyring.of(workspace.workspace());
       sessions.addWorkspace(
           workspace.workspace(),
-          tokenSecret,
+          signing,
           RevokedSessions.of(read.document(workspace, RevokedSessions.DOCUMENT)));
-      Credentials credentials = Credentials.of(workspace, tokenSecret);
+      Credentials credentials = Credentials.of(workspace, signing);
       for (WorkspaceKey key : workspace.keys()) {
         byHash.put(
             key.hash(), credentials.forKey(key.hash(), key.secret(), key.role(), key.name()));
@@ -195,12 +234,11 @@ public final class ApiKeyCache {
         }
       }
       if (pageSells.test(workspace.mode())) {
-        String hash = WorkspaceKeys.hash(PagePublicApiKey.of(workspace.mode(), tokenSecret));
+        String hash = WorkspaceKeys.hash(PagePublicApiKey.of(workspace.mode(), salt));
         byHash.put(hash, credentials.forPageKey(hash));
       }
       if (workspace.mode() == Mode.LIVE) {
-        String hash =
-            WorkspaceKeys.hash(PagePublicApiKey.forQueuePage(workspace.mode(), tokenSecret));
+        String hash = WorkspaceKeys.hash(PagePublicApiKey.forQueuePage(workspace.mode(), salt));
         byHash.put(hash, credentials.forQueuePage().forPageKey(hash));
       }
       if (operatorKeyHash != null && workspace.equals(primaryWorkspace(read.workspaces))) {
@@ -222,16 +260,11 @@ public final class ApiKeyCache {
   /** Makes the credentials of one workspace. */
   private record Credentials(
       WorkspaceView workspace, HoldTokenSigner tokens, BuyerSignatures buyers) {
-    static Credentials of(WorkspaceView workspace, byte[] tokenSecret) {
-      List<String> secretKeys =
-          workspace.keys().stream()
-              .filter(WorkspaceKey::isOwnerKey)
-              .map(WorkspaceKey::hash)
-              .toList();
+    static Credentials of(WorkspaceView workspace, SigningKeys keys) {
       return new Credentials(
           workspace,
-          new HoldTokenSigner(workspace.workspace(), tokenSecret),
-          new BuyerSignatures(secretKeys));
+          new HoldTokenSigner(workspace.workspace(), keys),
+          new BuyerSignatures(keys::buyerSecrets));
     }
 
     Credentials forQueuePage() {

@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -15,8 +16,7 @@ import javax.crypto.spec.SecretKeySpec;
  * its buyer but cannot invent one.
  *
  * <p>A signature is the hexadecimal HMAC-SHA-256 of the pseudonym's UTF-8 bytes. The HMAC key is
- * the SHA-256 of the secret key as 64 lower-case ASCII characters, which is all that the node
- * stores of it.
+ * the SHA-256 of the secret key as 64 lower-case ASCII characters, which the node stores sealed.
  */
 public final class BuyerSignatures {
   public static final int SIGNATURE_LENGTH = 64;
@@ -24,25 +24,29 @@ public final class BuyerSignatures {
   private static final String JWT_HEADER = "{\"alg\":\"HS256\",\"typ\":\"JWT\"}";
   private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
-  private final List<SecretKeySpec> keys;
+  private final Supplier<List<String>> keys;
 
   /** Signatures by the shop that has the secret key with this hash. */
   public BuyerSignatures(String secretKeyHash) {
-    this(List.of(secretKeyHash));
+    this(() -> List.of(secretKeyHash));
   }
 
-  /** Signatures by the shop that has the secret keys with these hashes, at least one. */
-  BuyerSignatures(List<String> secretKeyHashes) {
-    this.keys = secretKeyHashes.stream().map(hash -> Hmac.key(hash.getBytes(US_ASCII))).toList();
+  /** Signatures by the shop that has the secret keys with these hashes. */
+  BuyerSignatures(Supplier<List<String>> secretKeyHashes) {
+    this.keys = secretKeyHashes;
   }
 
   /** The signature of a pseudonym, with the first key. */
   public String sign(String buyer) {
-    return sign(keys.getFirst(), buyer);
+    return sign(keys.get().getFirst(), buyer);
   }
 
-  private static String sign(SecretKeySpec key, String buyer) {
-    return HexFormat.of().formatHex(Hmac.sign(key, buyer.getBytes(UTF_8)));
+  private static SecretKeySpec hmacKey(String secretKeyHash) {
+    return Hmac.key(secretKeyHash.getBytes(US_ASCII));
+  }
+
+  private static String sign(String key, String buyer) {
+    return HexFormat.of().formatHex(Hmac.sign(hmacKey(key), buyer.getBytes(UTF_8)));
   }
 
   /**
@@ -50,12 +54,17 @@ public final class BuyerSignatures {
    * with the same key as buyers.
    *
    * @param untilSeconds the expiry, in Unix seconds
+   * @return empty after a restore without the sealing key, until the shop has used its key again
    */
   public String issueAdmissionJwt(String event, long untilSeconds) {
+    List<String> known = keys.get();
+    if (known.isEmpty()) {
+      return "";
+    }
     // An event's key needs no escapes.
     String claims = "{\"event\":\"" + event + "\",\"exp\":" + untilSeconds + "}";
     String signed = toBase64Url(JWT_HEADER) + "." + toBase64Url(claims);
-    byte[] signature = Hmac.sign(keys.getFirst(), signed.getBytes(US_ASCII));
+    byte[] signature = Hmac.sign(hmacKey(known.getFirst()), signed.getBytes(US_ASCII));
     return signed + "." + BASE64.encodeToString(signature);
   }
 
@@ -66,7 +75,7 @@ public final class BuyerSignatures {
   /** Whether the shop has signed a pseudonym, with any of its keys. */
   public boolean verify(String buyer, String signature) {
     byte[] brought = signature.toLowerCase(Locale.ROOT).getBytes(US_ASCII);
-    return keys.stream()
+    return keys.get().stream()
         .anyMatch(key -> MessageDigest.isEqual(sign(key, buyer).getBytes(US_ASCII), brought));
   }
 }

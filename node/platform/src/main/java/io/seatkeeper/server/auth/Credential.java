@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.KeyRole;
  * @param secret whether it is a secret key, for an organiser's people and programs
  * @param role what a secret key may do
  * @param name what the key is called; empty for keys that belong to no workspace's list
- * @param keyHash SHA-256 of the key's text, hexadecimal
+ * @param keyHash what the workspace stores of the key
  * @param retryHash what its requests are remembered under: the same for all secret keys of a
  *     workspace, so that a request can be asked again with another one
  * @param tokens makes and verifies the workspace's hold tokens

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.auth;
 
+import io.seatkeeper.server.keys.SigningKeys;
 import java.security.GeneralSecurityException;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -12,6 +13,11 @@ public final class Hmac {
 
   public static SecretKeySpec key(byte[] secret) {
     return new SecretKeySpec(secret, ALGORITHM);
+  }
+
+  /** Signs with a version of a workspace's signing key. */
+  public static byte[] sign(SigningKeys.Version version, byte[]... parts) {
+    return sign(key(version.secretBytes()), parts);
   }
 
   /** Signs all parts as one text. */

@@ -3,17 +3,19 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.TokenLease;
+import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Issues and verifies one workspace's hold tokens. They are leases signed with HMAC-SHA-256, so no
@@ -31,31 +33,32 @@ public final class HoldTokenSigner {
 
   private static final int SIGNATURE_BYTES = 32;
   private static final byte VERSION = 1;
+  private static final Duration MAX_LIFETIME = Duration.ofMillis(Limits.MAX_HOLD_MILLIS);
 
   private final String workspace;
   private final String origin;
-  private final SecretKeySpec key;
+  private final SigningKeys keys;
   private final boolean usable;
 
-  public HoldTokenSigner(String workspace, byte[] tokenSecret) {
-    this(workspace, Hmac.key(tokenSecret), true, "");
+  public HoldTokenSigner(String workspace, SigningKeys keys) {
+    this(workspace, keys, true, "");
   }
 
-  private HoldTokenSigner(String workspace, SecretKeySpec key, boolean usable, String origin) {
+  private HoldTokenSigner(String workspace, SigningKeys keys, boolean usable, String origin) {
     this.origin = origin;
     this.workspace = workspace;
-    this.key = key;
+    this.keys = keys;
     this.usable = usable;
   }
 
   /** Returns the signer for the queue page's key, which issues tokens but accepts none. */
   HoldTokenSigner forQueuePage() {
-    return new HoldTokenSigner(workspace, key, false, origin);
+    return new HoldTokenSigner(workspace, keys, false, origin);
   }
 
   /** Returns a signer that puts an {@linkplain HoldToken#origin origin} into its tokens. */
   public HoldTokenSigner withOrigin(String stamp) {
-    return stamp.equals(origin) ? this : new HoldTokenSigner(workspace, key, usable, stamp);
+    return stamp.equals(origin) ? this : new HoldTokenSigner(workspace, keys, usable, stamp);
   }
 
   /** Rejects the queue page's key. */
@@ -100,7 +103,7 @@ public final class HoldTokenSigner {
     content.put((byte) buyerName.length).put(buyerName);
     byte[] signed = Arrays.copyOf(content.array(), content.capacity() + SIGNATURE_BYTES);
     System.arraycopy(
-        Hmac.sign(key, content.array()), 0, signed, content.capacity(), SIGNATURE_BYTES);
+        Hmac.sign(keys.current(), content.array()), 0, signed, content.capacity(), SIGNATURE_BYTES);
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
     return new HoldToken(text, lease(token, deadline, buyer), holdMillis, origin);
   }
@@ -131,7 +134,9 @@ public final class HoldTokenSigner {
         throw Problem.of(Rejection.TOKEN_OF_ANOTHER_WORKSPACE, workspace).toException();
       }
       byte[] signature = Arrays.copyOfRange(signed, length, signed.length);
-      if (fields.hasRemaining() || !MessageDigest.isEqual(signature, Hmac.sign(key, content))) {
+      if (fields.hasRemaining()
+          || keys.accepted(MAX_LIFETIME)
+              .noneMatch(key -> MessageDigest.isEqual(signature, Hmac.sign(key, content)))) {
         throw invalidToken();
       }
       return new HoldToken(text, lease(token, deadline, buyer), holdMillis, origin);
@@ -140,9 +145,9 @@ public final class HoldTokenSigner {
     }
   }
 
-  /** Deterministically derives a workspace secret for a purpose. */
+  /** Derives a secret for a purpose, which changes only when the owner ends the old keys. */
   public byte[] deriveSecret(String purpose) {
-    return Hmac.sign(key, purpose.getBytes(UTF_8));
+    return Hmac.sign(keys.lasting(), purpose.getBytes(UTF_8));
   }
 
   private TokenLease lease(long token, long deadline, String buyer) {

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The public keys of the built-in pages, derived from the workspace's secret: every node derives
- * the same ones, and none has to store them. They are not secret themselves.
+ * The public keys of the built-in pages, derived from the workspace's salt: every node derives the
+ * same ones, and none has to store them. They are not secret themselves.
  */
 public final class PagePublicApiKey {
   private static final int KEY_BYTES = 16;

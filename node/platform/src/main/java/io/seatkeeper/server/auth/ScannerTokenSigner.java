@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.auth.ScannerToken.EventAccess;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.nio.BufferUnderflowException;
@@ -14,11 +15,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Issues and verifies one workspace's {@link ScannerToken scanner tokens}. They are signed with the
- * workspace's secret, so no node has to store them.
+ * workspace's signing key, so no node has to store them.
  *
  * <p>Format, in base64url: the signed bytes, then a 16-byte signature. The signed bytes are version
  * 2, expiry in Unix seconds (4 bytes), the fingerprint of the issuing key (8), then workspace,
@@ -41,16 +41,18 @@ public final class ScannerTokenSigner {
   private static final byte[] ISSUER_PURPOSE = "door-pass-maker ".getBytes(US_ASCII);
 
   private final String workspace;
-  private final SecretKeySpec key;
+  private final SigningKeys keys;
 
-  public ScannerTokenSigner(String workspace, byte[] tokenSecret) {
+  public ScannerTokenSigner(String workspace, SigningKeys keys) {
     this.workspace = workspace;
-    this.key = Hmac.key(tokenSecret);
+    this.keys = keys;
   }
 
   /** Identifies the issuing key without revealing its hash, so that a token ends with its key. */
   public long issuerFingerprint(String keyHash) {
-    return ByteBuffer.wrap(Hmac.sign(key, ISSUER_PURPOSE, keyHash.getBytes(US_ASCII))).getLong();
+    return ByteBuffer.wrap(
+            Hmac.sign(Hmac.key(keys.salt()), ISSUER_PURPOSE, keyHash.getBytes(US_ASCII)))
+        .getLong();
   }
 
   public ScannerToken issue(
@@ -65,7 +67,7 @@ public final class ScannerTokenSigner {
     }
     byte[] payload = Arrays.copyOf(content.array(), content.position());
     byte[] signed = Arrays.copyOf(payload, payload.length + SIGNATURE_BYTES);
-    System.arraycopy(sign(payload), 0, signed, payload.length, SIGNATURE_BYTES);
+    System.arraycopy(sign(keys.current(), payload), 0, signed, payload.length, SIGNATURE_BYTES);
     String text = Base64.getUrlEncoder().withoutPadding().encodeToString(signed);
     return new ScannerToken(text, workspace, issuer, accesses, entrance, until);
   }
@@ -108,8 +110,9 @@ public final class ScannerTokenSigner {
     byte[] signed = decode(claimed.text());
     int length = signed.length - SIGNATURE_BYTES;
     byte[] signature = Arrays.copyOfRange(signed, length, signed.length);
-    byte[] right = Arrays.copyOf(sign(Arrays.copyOf(signed, length)), SIGNATURE_BYTES);
-    if (!claimed.workspace().equals(workspace) || !MessageDigest.isEqual(signature, right)) {
+    byte[] content = Arrays.copyOf(signed, length);
+    if (!claimed.workspace().equals(workspace)
+        || keys.accepted().noneMatch(key -> MessageDigest.isEqual(signature, sign(key, content)))) {
       throw invalidToken();
     }
     if (!claimed.until().isAfter(now)) {
@@ -135,8 +138,8 @@ public final class ScannerTokenSigner {
         .toException();
   }
 
-  private byte[] sign(byte[] content) {
-    return Hmac.sign(key, PURPOSE, content);
+  private static byte[] sign(SigningKeys.Version key, byte[] content) {
+    return Arrays.copyOf(Hmac.sign(key, PURPOSE, content), SIGNATURE_BYTES);
   }
 
   private static byte[] decode(String text) {

@@ -3,6 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.keys.SigningKeys;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Format, in base64url: the signed bytes, then the signature. The signed bytes are version 2, a
  * fingerprint of the secret key (32 bytes), wall-clock expiry in milliseconds (8), nonce (16). The
- * signing key is derived from the workspace's token secret and has no other use. Version 1, from
+ * HMAC key is derived from the workspace's signing key and has no other use. Version 1, from
  * earlier builds, has the key's own hash instead of the fingerprint; that hash also signs buyers,
  * so it must not reach a browser.
  */
@@ -31,15 +32,21 @@ final class SessionSigner {
   private static final int CONTENT_BYTES = 1 + FINGERPRINT_BYTES + 8 + NONCE_BYTES;
   private static final int SIGNATURE_BYTES = 32;
 
-  private final SecretKeySpec signingKey;
-  private final SecretKeySpec csrf;
+  private final SigningKeys keys;
+  private final byte[] sessionPurpose;
+  private final byte[] csrfPurpose;
   private final SecretKeySpec fingerprintKey;
 
-  SessionSigner(String workspace, byte[] tokenSecret) {
-    SecretKeySpec secret = Hmac.key(tokenSecret);
-    this.signingKey = Hmac.key(Hmac.sign(secret, ("session of " + workspace).getBytes(UTF_8)));
-    this.csrf = Hmac.key(Hmac.sign(secret, ("csrf of " + workspace).getBytes(UTF_8)));
-    this.fingerprintKey = Hmac.key(Hmac.sign(secret, ("key of " + workspace).getBytes(UTF_8)));
+  SessionSigner(String workspace, SigningKeys keys) {
+    this.keys = keys;
+    this.sessionPurpose = ("session of " + workspace).getBytes(UTF_8);
+    this.csrfPurpose = ("csrf of " + workspace).getBytes(UTF_8);
+    this.fingerprintKey =
+        Hmac.key(Hmac.sign(Hmac.key(keys.salt()), ("key of " + workspace).getBytes(UTF_8)));
+  }
+
+  private static byte[] sign(SigningKeys.Version key, byte[] purpose, byte[] content) {
+    return Hmac.sign(Hmac.key(Hmac.sign(key, purpose)), content);
   }
 
   /** Identifies a secret key in sessions; hexadecimal. */
@@ -73,8 +80,9 @@ final class SessionSigner {
             .put(nonce, 0, NONCE_BYTES)
             .array();
     byte[] sealed = Arrays.copyOf(content, CONTENT_BYTES + SIGNATURE_BYTES);
-    System.arraycopy(Hmac.sign(signingKey, content), 0, sealed, CONTENT_BYTES, SIGNATURE_BYTES);
-    return toSession(credential, encode(sealed), content);
+    SigningKeys.Version key = keys.current();
+    System.arraycopy(sign(key, sessionPurpose, content), 0, sealed, CONTENT_BYTES, SIGNATURE_BYTES);
+    return toSession(key, credential, encode(sealed), content);
   }
 
   /**
@@ -89,17 +97,19 @@ final class SessionSigner {
     }
     byte[] content = Arrays.copyOf(sealed, CONTENT_BYTES);
     byte[] seal = Arrays.copyOfRange(sealed, CONTENT_BYTES, sealed.length);
-    if (!MessageDigest.isEqual(seal, Hmac.sign(signingKey, content))) {
-      return null;
-    }
-    Session session = toSession(credential, text, content);
-    return session.untilMillis() <= wallMillis ? null : session;
+    return keys.accepted(ApiKeyCache.SESSION_LIFETIME)
+        .filter(key -> MessageDigest.isEqual(seal, sign(key, sessionPurpose, content)))
+        .map(key -> toSession(key, credential, text, content))
+        .filter(session -> session.untilMillis() > wallMillis)
+        .findFirst()
+        .orElse(null);
   }
 
-  private Session toSession(Credential credential, String text, byte[] content) {
+  private Session toSession(
+      SigningKeys.Version key, Credential credential, String text, byte[] content) {
     long untilMillis = ByteBuffer.wrap(content).getLong(1 + FINGERPRINT_BYTES);
     return new Session(
-        credential, claimedId(text), text, encode(Hmac.sign(csrf, content)), untilMillis);
+        credential, claimedId(text), text, encode(sign(key, csrfPurpose, content)), untilMillis);
   }
 
   private static String encode(byte[] bytes) {

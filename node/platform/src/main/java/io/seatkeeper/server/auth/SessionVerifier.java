@@ -1,5 +1,6 @@
 package io.seatkeeper.server.auth;
 
+import io.seatkeeper.server.keys.SigningKeys;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -14,9 +15,8 @@ final class SessionVerifier {
 
   private record Workspace(SessionSigner signer, Predicate<Session> ended) {}
 
-  void addWorkspace(String name, byte[] tokenSecret, RevokedSessions revoked) {
-    workspaces.put(
-        name, new Workspace(new SessionSigner(name, tokenSecret), revoked.asPredicate()));
+  void addWorkspace(String name, SigningKeys keys, RevokedSessions revoked) {
+    workspaces.put(name, new Workspace(new SessionSigner(name, keys), revoked.asPredicate()));
   }
 
   /** Accepts the sessions of a secret key. */

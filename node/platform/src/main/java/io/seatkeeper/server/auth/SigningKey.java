@@ -1,5 +1,7 @@
 package io.seatkeeper.server.auth;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.math.BigInteger;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -11,6 +13,7 @@ import java.security.spec.ECParameterSpec;
 import java.security.spec.ECPoint;
 import java.security.spec.ECPublicKeySpec;
 import java.util.Arrays;
+import java.util.Base64;
 import org.bouncycastle.crypto.ec.CustomNamedCurves;
 import org.bouncycastle.crypto.params.ECDomainParameters;
 import org.bouncycastle.crypto.params.ECPrivateKeyParameters;
@@ -21,8 +24,7 @@ import org.bouncycastle.util.BigIntegers;
 /**
  * A workspace's key pair for publicly verifiable signatures: ECDSA on the curve P-256.
  *
- * <p>It is derived from the workspace's token secret, so every node has it, nothing is stored, and
- * adding or revoking API keys does not change it.
+ * <p>It is derived from a version of the workspace's signing key, so every node has it.
  */
 public final class SigningKey {
   private static final String ALGORITHM = "SHA256withECDSAinP1363Format";
@@ -47,20 +49,20 @@ public final class SigningKey {
     }
   }
 
-  /** Signs the tickets of the workspace whose hold tokens these are; takes some milliseconds. */
-  public static SigningKey ofTickets(HoldTokenSigner workspace) {
-    return of(workspace, "tickets");
+  /** The key pair for tickets that belongs to a secret; takes some milliseconds. */
+  public static SigningKey ofTickets(byte[] secret) {
+    return of(secret, "tickets");
   }
 
   /** Signs the waiting rooms' statements of who has joined. */
-  public static SigningKey ofQueues(HoldTokenSigner workspace) {
-    return of(workspace, "lines");
+  public static SigningKey ofQueues(byte[] secret) {
+    return of(secret, "lines");
   }
 
-  private static SigningKey of(HoldTokenSigner workspace, String purpose) {
-    byte[] first = workspace.deriveSecret(purpose + " 1");
+  private static SigningKey of(byte[] source, String purpose) {
+    byte[] first = Hmac.sign(Hmac.key(source), (purpose + " 1").getBytes(US_ASCII));
     byte[] secret = Arrays.copyOf(first, SECRET_BYTES);
-    byte[] second = workspace.deriveSecret(purpose + " 2");
+    byte[] second = Hmac.sign(Hmac.key(source), (purpose + " 2").getBytes(US_ASCII));
     System.arraycopy(second, 0, secret, first.length, SECRET_BYTES - first.length);
     BigInteger most = CURVE.getOrder().subtract(BigInteger.ONE);
     return new SigningKey(secret, new BigInteger(1, secret).mod(most).add(BigInteger.ONE));
@@ -69,6 +71,11 @@ public final class SigningKey {
   /** The verification key. {@code getEncoded()} is the form that browsers import as "spki". */
   public PublicKey publicKey() {
     return publicKey;
+  }
+
+  /** The verification key as SPKI in base64. */
+  public String publicKeyText() {
+    return Base64.getEncoder().encodeToString(publicKey.getEncoded());
   }
 
   /** Signs: r, then s, 32 bytes each. The same message gets the same signature. */

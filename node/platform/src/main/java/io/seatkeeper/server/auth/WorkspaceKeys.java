@@ -3,9 +3,8 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.server.keys.BuyerSecrets;
 import java.math.BigInteger;
-import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -34,19 +33,9 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
         "p" + middle + randomCharacters(random));
   }
 
-  /**
-   * A further key of a workspace, the same whenever the same request asks for it.
-   *
-   * @param tokenSecret the workspace's
-   */
-  public static String deriveKey(
-      Mode mode, boolean secret, byte[] tokenSecret, RequestKey requestKey) {
-    ByteBuffer request = ByteBuffer.allocate(4 * Long.BYTES);
-    request.putLong(requestKey.identityHigh()).putLong(requestKey.identityLow());
-    request.putLong(requestKey.digestHigh()).putLong(requestKey.digestLow());
-    byte[] made =
-        Hmac.sign(Hmac.key(tokenSecret), "workspace-key".getBytes(US_ASCII), request.array());
-    BigInteger number = new BigInteger(1, made);
+  /** The key that 32 random bytes stand for. */
+  public static String formatKey(Mode mode, boolean secret, byte[] random) {
+    BigInteger number = new BigInteger(1, random);
     BigInteger base = BigInteger.valueOf(ALPHABET.length());
     StringBuilder text = new StringBuilder(secret ? "s" : "p");
     text.append(mode == Mode.LIVE ? "k_live_" : "k_test_");
@@ -67,7 +56,21 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
     return key.startsWith("live", 3);
   }
 
-  /** SHA-256 of a key, hexadecimal, as workspaces keep it. */
+  /**
+   * What a workspace stores of a new key.
+   *
+   * @param seals whether the feature version has {@linkplain BuyerSecrets verifiers}
+   */
+  public static String storedHash(String key, boolean seals) {
+    return seals && key.startsWith("sk_") ? verifierOf(hash(key)) : hash(key);
+  }
+
+  static String verifierOf(String hash) {
+    return BuyerSecrets.VERIFIER_PREFIX
+        + hash(hash).substring(BuyerSecrets.VERIFIER_PREFIX.length());
+  }
+
+  /** SHA-256 of a text, hexadecimal. */
   public static String hash(String key) {
     return HexFormat.of().formatHex(sha256().digest(key.getBytes(US_ASCII)));
   }

@@ -7,6 +7,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +73,18 @@ public record StoredCertificate(
   @Json
   public record Failure(
       String wish, String cause, String detail, long wallMillis, int attempts, long retryMillis) {}
+
+  /** Applies a function to the private keys. Where it returns null, that key is dropped. */
+  public StoredCertificate mapKeys(Function<String, @Nullable String> change) {
+    String key = issued == null ? null : change.apply(issued.key);
+    return new StoredCertificate(
+        Objects.requireNonNullElse(change.apply(accountKey), ""),
+        issued == null || key == null
+            ? null
+            : new Issued(issued.name, issued.chain, key, issued.fromMillis, issued.untilMillis),
+        proof,
+        failure);
+  }
 
   /** Keeps the keys out of logs. */
   @Override

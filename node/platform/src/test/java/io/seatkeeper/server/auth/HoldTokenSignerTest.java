@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.problem.ProblemException;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class HoldTokenSignerTest {
   private final SecureRandom random = new SecureRandom();
   private final HoldTokenSigner signer =
-      new HoldTokenSigner("main", "a secret of the node".getBytes(UTF_8));
+      new HoldTokenSigner("main", SigningKeys.of("a secret of the node".getBytes(UTF_8)));
 
   @Test
   void shouldVerifyWhatItMade() {
@@ -55,11 +56,13 @@ class HoldTokenSignerTest {
   void shouldRefuseATokenOfAnotherNodeOrWorkspace() {
     HoldToken made = signer.issue(random, 5000, 900_000, "");
 
-    assertThat(refusal(new HoldTokenSigner("main", new byte[] {1}), made.text()))
+    assertThat(refusal(new HoldTokenSigner("main", SigningKeys.of(new byte[] {1})), made.text()))
         .isEqualTo("HOLD_TOKEN_INVALID");
     assertThat(
             refusal(
-                new HoldTokenSigner("other", "a secret of the node".getBytes(UTF_8)), made.text()))
+                new HoldTokenSigner(
+                    "other", SigningKeys.of("a secret of the node".getBytes(UTF_8))),
+                made.text()))
         .isEqualTo("TOKEN_OF_ANOTHER_WORKSPACE");
   }
 

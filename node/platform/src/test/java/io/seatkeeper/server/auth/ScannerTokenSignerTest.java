@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.server.auth.ScannerToken.EventAccess;
+import io.seatkeeper.server.keys.SigningKeys;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class ScannerTokenSignerTest {
           NOW.plusSeconds(60));
 
   private static ScannerTokenSigner passes(String workspace, String secret) {
-    return new ScannerTokenSigner(workspace, secret.getBytes(UTF_8));
+    return new ScannerTokenSigner(workspace, SigningKeys.of(secret.getBytes(UTF_8)));
   }
 
   @Test

@@ -17,7 +17,7 @@ class SigningKeyTest {
 
   @Test
   void shouldSignAsEarlierReleasesDid() {
-    SigningKey key = SigningKey.ofTickets(new HoldTokenSigner("main", "a secret".getBytes(UTF_8)));
+    SigningKey key = SigningKey.ofTickets("a secret".getBytes(UTF_8));
     MessageDigest signatures = WorkspaceKeys.sha256();
 
     for (int number = 0; number < MESSAGES; number++) {

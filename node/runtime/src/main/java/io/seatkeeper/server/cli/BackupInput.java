@@ -12,6 +12,7 @@ import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.server.keys.SealingKeys;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -44,6 +45,14 @@ final class BackupInput {
   private @Nullable Path identity;
 
   @Option(
+      names = "--sealing-keys",
+      paramLabel = "FILE",
+      description =
+          "A copy of the file sealing.keys from a node's data directory. Without it, Stripe keys,"
+              + " mail passwords, webhook secrets and second factors must be entered again.")
+  private @Nullable Path sealingKeys;
+
+  @Option(
       names = "--accept-loss",
       description =
           "If a log is damaged in every node's backup: uses it up to the damage, instead of"
@@ -59,6 +68,14 @@ final class BackupInput {
   @FunctionalInterface
   interface DirectoryAction<T> {
     T run(Path directory) throws IOException, InterruptedException;
+  }
+
+  SealingKeys sealingKeys() {
+    try {
+      return sealingKeys == null ? SealingKeys.NONE : SealingKeys.read(sealingKeys);
+    } catch (IOException e) {
+      throw new CommandException(ExitCode.USAGE, "--sealing-keys cannot be read: " + e);
+    }
   }
 
   /** Runs work in a private directory that is deleted afterwards, also after Ctrl-C. */

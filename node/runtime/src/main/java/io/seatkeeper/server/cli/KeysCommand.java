@@ -4,6 +4,8 @@ import io.seatkeeper.server.api.admin.access.KeyRequests.NewKey;
 import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKey;
 import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKeys;
 import io.seatkeeper.server.api.admin.access.KeyResponses.NewAccessKey;
+import io.seatkeeper.server.api.admin.signing.SigningKeyBodies.SigningKeyList;
+import io.seatkeeper.server.api.admin.signing.SigningKeyBodies.SigningKeyRotation;
 import io.seatkeeper.server.json.Json;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -20,17 +22,20 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Lists, adds or revokes the workspace's keys while sales continue.",
+      "Lists, adds or revokes the workspace's API keys, or rotates its signing key, while sales"
+          + " continue. The list also says which secrets to replace.",
       "Talks to the node running on this machine, and needs no key itself. Changes take effect on"
           + " all nodes of the cluster within a second."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:listed, added or revoked",
+      "0:listed, added, revoked or rotated",
       "1:rejected, or the node does not respond; the message says why",
       "2:invalid usage"
     })
 final class KeysCommand implements Callable<Integer> {
+  private static final String SIGNING_KEYS = "/v1/signing-keys";
+
   @Option(
       names = "--config",
       paramLabel = "FILE",
@@ -65,8 +70,28 @@ final class KeysCommand implements Callable<Integer> {
       description = "Revokes a key, with the sessions and buyers' signatures made with it.")
   private @Nullable String revoked;
 
+  @Option(
+      names = "--rotate",
+      description =
+          "Signs new tickets, links and sessions with a new key. Issued ones keep working.")
+  private boolean rotates;
+
+  @Option(
+      names = "--end-old",
+      description =
+          "With --rotate: ends everything that earlier keys have signed. Buyers are emailed new"
+              + " tickets, staff log in again, and scanners need new codes.")
+  private boolean endsOld;
+
   @Override
   public Integer call() throws InterruptedException {
+    if (rotates && (added != null || revoked != null)) {
+      throw new CommandException(
+          ExitCode.USAGE, "--rotate cannot be combined with --add or --revoke.");
+    }
+    if (endsOld && !rotates) {
+      throw new CommandException(ExitCode.USAGE, "--end-old requires --rotate.");
+    }
     if (added != null && revoked != null) {
       throw new CommandException(
           ExitCode.USAGE, "--add and --revoke cannot be combined. Run them one after the other.");
@@ -87,8 +112,11 @@ final class KeysCommand implements Callable<Integer> {
     } else if (revoked != null) {
       node.send("DELETE", "/v1/keys/" + URLEncoder.encode(revoked, StandardCharsets.UTF_8), null);
       System.out.println("Key " + revoked + " revoked.");
+    } else if (rotates) {
+      rotate(node);
     } else {
       list(node);
+      printAdvice(node.send("GET", SIGNING_KEYS, null));
     }
     return ExitCode.OK;
   }
@@ -100,6 +128,25 @@ final class KeysCommand implements Callable<Integer> {
             .fromJson(node.send("POST", "/v1/keys", Json.type(NewKey.class).toJson(wanted)));
     System.out.println("The key " + key.name() + ", shown this once:");
     System.out.println("  " + key.key());
+  }
+
+  private void rotate(LocalNodeClient node) throws InterruptedException {
+    String wanted = Json.type(SigningKeyRotation.class).toJson(new SigningKeyRotation(endsOld));
+    String response = node.send("POST", SIGNING_KEYS, wanted);
+    System.out.println(
+        endsOld
+            ? "The signing key is rotated, and the old ones have ended. Buyers are being emailed"
+                + " new tickets. Save sealing.keys again: it has a new key."
+            : "The signing key is rotated. Issued tickets and links keep working.");
+    printAdvice(response);
+  }
+
+  /** Not on standard output, where scripts expect the table. */
+  private static void printAdvice(String response) {
+    Json.lenientType(SigningKeyList.class)
+        .fromJson(response)
+        .toReplace()
+        .forEach(key -> System.err.println("seatkeeper: warning: " + key.advice()));
   }
 
   private static void list(LocalNodeClient node) throws InterruptedException {

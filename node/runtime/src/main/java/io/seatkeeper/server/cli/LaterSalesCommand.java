@@ -69,15 +69,15 @@ final class LaterSalesCommand implements Callable<Integer> {
       throws InterruptedException {
     Configuration configuration = Configuration.read(config);
     StripeSettings settings = configuration.stripe();
-    StripeKeys stored = report.stripeKeys();
+    StripeKeys stored = report.stripeKeys(backup.sealingKeys());
     if (settings == null && stored != null) {
       settings = StripeSettings.of(stored).withFake(configuration.integrations().stripeStandIn());
     }
     if (settings == null) {
       throw new CommandException(
           ExitCode.USAGE,
-          "The backup has no Stripe keys. Specify a configuration file that names them: --config"
-              + " FILE.");
+          "The backup has no Stripe keys that can be opened. Specify --sealing-keys FILE, or a"
+              + " configuration file that names them: --config FILE.");
     }
     try {
       return StripeStatement.paymentsSince(settings, report.restorePoint(), RestoreCommand.TIME);

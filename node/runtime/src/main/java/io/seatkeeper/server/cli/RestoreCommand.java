@@ -59,7 +59,7 @@ final class RestoreCommand extends AdminCommand.Subcommand {
             }
           }
           BackupInput.printCoverage(condition, System.out);
-          printReport(ClusterRestore.restore(source, data, quarantine, TIME));
+          printReport(ClusterRestore.restore(source, backup.sealingKeys(), data, quarantine, TIME));
           return ExitCode.OK;
         });
   }
@@ -141,7 +141,8 @@ final class RestoreCommand extends AdminCommand.Subcommand {
                 condition,
                 BackupInput.withTempDirectory(
                     scratch ->
-                        ClusterRestore.restore(source, scratch.resolve("data"), true, TIME)));
+                        ClusterRestore.restore(
+                            source, backup.sealingKeys(), scratch.resolve("data"), true, TIME)));
           });
     }
 

@@ -1,8 +1,6 @@
 package io.seatkeeper.server.http;
 
-import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
@@ -11,11 +9,14 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.coordination.ShardSetup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.admin.setup.NewWorkspace;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.keys.Keyring;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
@@ -26,8 +27,6 @@ import org.jspecify.annotations.Nullable;
  * shards' event numbering. Every entry is safe to repeat.
  */
 final class LogBootstrap {
-  private static final int TOKEN_SECRET_BYTES = 32;
-
   private LogBootstrap() {}
 
   /**
@@ -37,7 +36,8 @@ final class LogBootstrap {
    * @return the first workspace's keys, if this start created them or an earlier one failed to show
    *     them; otherwise null
    */
-  static @Nullable WorkspaceKeys run(ServerConfig config, Node node, InitialKeysFile keysFile)
+  static @Nullable WorkspaceKeys run(
+      ServerConfig config, Node node, Keyring keyring, InitialKeysFile keysFile)
       throws IOException {
     List<Shard> shards = node.shards();
     // An added cell gets its workspaces and event numbers from the primary cell.
@@ -57,7 +57,20 @@ final class LogBootstrap {
         }
       }
     }
-    return primary ? ensureFirstWorkspace(config, node.shard(), keysFile) : null;
+    WorkspaceKeys fresh = primary ? ensureFirstWorkspace(config, node.shard(), keysFile) : null;
+    if (fresh != null && node.shard().status().leader()) {
+      try {
+        NewWorkspace.storeKeys(
+            keyring,
+            fresh,
+            config.node().time().millis(),
+            each -> submitOrThrow(node.shard(), each));
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new NodeStartException("The start was interrupted.", e);
+      }
+    }
+    return fresh;
   }
 
   /** A single node has no peers on older builds, so it can use its newest behaviour. */
@@ -91,24 +104,16 @@ final class LogBootstrap {
     if (!shard.status().leader()) {
       return null;
     }
-    SecureRandom random = new SecureRandom();
-    WorkspaceKeys keys = WorkspaceKeys.random(config.workspace(), config.mode(), random);
+    WorkspaceKeys keys =
+        WorkspaceKeys.random(config.workspace(), config.mode(), new SecureRandom());
     keysFile.write(keys);
-    byte[] tokenSecret = new byte[TOKEN_SECRET_BYTES];
-    random.nextBytes(tokenSecret);
     submitOrThrow(
-        shard,
-        new CreateWorkspace(
-            keys.workspace(),
-            keys.mode(),
-            WorkspaceKeys.hash(keys.secretKey()),
-            WorkspaceKeys.hash(keys.publicKey()),
-            Bytes.copyOf(tokenSecret)));
+        shard, NewWorkspace.createCommand(keys, shard.read(Keyring.Stored::read).seals()));
     return keys;
   }
 
   private static boolean keysMatch(WorkspaceKeys keys, WorkspaceView workspace) {
-    return workspace.secretKeyHash().equals(WorkspaceKeys.hash(keys.secretKey()));
+    return workspace.publicKeyHash().equals(WorkspaceKeys.hash(keys.publicKey()));
   }
 
   private static void submitOrThrow(Shard shard, Command command) {

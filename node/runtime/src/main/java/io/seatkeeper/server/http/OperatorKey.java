@@ -3,8 +3,8 @@ package io.seatkeeper.server.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.auth.PrivateFile;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.keys.PrivateFile;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

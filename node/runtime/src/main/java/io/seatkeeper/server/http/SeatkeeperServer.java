@@ -20,6 +20,7 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.BackupMetrics;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -90,7 +91,10 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.tracing = tracing;
     this.drainMillis = config.bounds().drainMillis();
     this.initialKeysFile = new InitialKeysFile(config.node().dataDirectory());
-    this.freshKeys = LogBootstrap.run(config, node, initialKeysFile);
+    Keyring keyring =
+        new Keyring(
+            () -> node.shard().read(Keyring.Stored::read), config.node().dataDirectory(), time);
+    this.freshKeys = LogBootstrap.run(config, node, keyring, initialKeysFile);
     boolean delivered = freshKeys != null && deliverKeys.test(freshKeys);
     this.idempotencySizingTask = new IdempotencySizingTask(node, config.retries());
     idempotencySizingTask.start(scheduler);
@@ -107,6 +111,7 @@ public final class SeatkeeperServer implements AutoCloseable {
             () -> node.shard().read(ShardView::workspaces),
             () -> node.shard().read(ApiKeyCache::readAuthDocuments),
             () -> node.shard().status().index(),
+            keyring,
             operatorKey,
             pageSalePolicy::maySell);
     keys.refresh();
@@ -116,6 +121,7 @@ public final class SeatkeeperServer implements AutoCloseable {
         ApiContext.create(
             node,
             StoredData.KINDS,
+            keyring,
             config.node().dataDirectory(),
             metricRegistry,
             setups,

@@ -8,13 +8,15 @@ import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.problem.ProblemException;
 import java.security.SecureRandom;
 import java.util.List;
 
 /** The short texts that callers send or operators write: tokens, references, addresses, origins. */
 public final class TokenFuzz {
-  private static final HoldTokenSigner TOKENS = new HoldTokenSigner("main", new byte[32]);
+  private static final HoldTokenSigner TOKENS =
+      new HoldTokenSigner("main", SigningKeys.of(new byte[32]));
 
   private TokenFuzz() {}
 

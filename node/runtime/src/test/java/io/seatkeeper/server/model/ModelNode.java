@@ -1,5 +1,6 @@
 package io.seatkeeper.server.model;
 
+import io.seatkeeper.server.http.SavedKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -359,7 +360,7 @@ final class ModelNode implements AutoCloseable {
       Path backup = backupOf(node);
       Path data = backup.resolveSibling("from-" + backup.getFileName());
       var _ =
-          ClusterRestore.restore(RestorePoint.find(backup, wallMillis), data, true, node.time());
+          ClusterRestore.restore(RestorePoint.find(backup, wallMillis), SavedKeys.of(node), data, true, node.time());
       return node.joinedBy(config.apply(data), payments);
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException("the restore failed", e);

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.model;
 
+import io.seatkeeper.server.keys.SealingKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -172,7 +173,7 @@ final class PaymentCluster implements AutoCloseable {
     restores++;
     ServerConfig config = nextConfig();
     ClusterRestore.Report report =
-        ClusterRestore.restore(source, config.node().dataDirectory(), true, time);
+        ClusterRestore.restore(source, SealingKeys.NONE, config.node().dataDirectory(), true, time);
     Fault.require("a restore is complete", report.complete(), report.notices());
     begin(old.joinedBy(config, payments(config)));
   }

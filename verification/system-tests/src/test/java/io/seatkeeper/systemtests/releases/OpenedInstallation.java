@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests.releases;
 
+import io.seatkeeper.server.keys.SealingKeys;
 import static io.seatkeeper.systemtests.releases.SavedInstallation.STRIPE_PUBLISHABLE;
 import static io.seatkeeper.systemtests.releases.SavedInstallation.STRIPE_SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,7 +104,7 @@ final class OpenedInstallation implements AutoCloseable {
       assertThat(source.condition().damage()).isEmpty();
       assertThat(source.condition().losses()).isEmpty();
       ClusterRestore.Report report =
-          ClusterRestore.restore(source, node.getValue().dataDirectory(), true, time);
+          ClusterRestore.restore(source, SealingKeys.NONE, node.getValue().dataDirectory(), true, time);
       assertThat(report.complete()).as("%s", report.notices()).isTrue();
     }
     start();

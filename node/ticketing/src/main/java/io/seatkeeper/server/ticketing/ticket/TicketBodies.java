@@ -161,5 +161,14 @@ public final class TicketBodies {
   @ResponseSchema
   public record PublicTicketKey(
       @ApiDoc("The signature algorithm of ticket codes.") String algorithm,
-      @ApiDoc("The key in X.509 (\"spki\") format, in base64.") String publicKey) {}
+      @ApiDoc("The key of new tickets, in X.509 (\"spki\") format, in base64.") String publicKey,
+      @ApiDoc("All keys whose tickets are valid. A rotation adds one.")
+          List<VerificationKey> keys) {}
+
+  @Json
+  @ResponseSchema
+  public record VerificationKey(
+      @ApiDoc("The key in X.509 (\"spki\") format, in base64.") String publicKey,
+      @ApiDoc("Whether it has a successor. Admit its tickets only if they are on the list.")
+          boolean retired) {}
 }

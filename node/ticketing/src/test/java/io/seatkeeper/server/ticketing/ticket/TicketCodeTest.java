@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -97,6 +96,6 @@ class TicketCodeTest {
   }
 
   private static SigningKey key(String secret) {
-    return SigningKey.ofTickets(new HoldTokenSigner("main", secret.getBytes(UTF_8)));
+    return SigningKey.ofTickets(secret.getBytes(UTF_8));
   }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.PageTexts;
@@ -29,8 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Prints tickets and reads the paper. */
 @Tag("integration")
 class TicketPdfTest {
-  private static final SigningKey KEY =
-      SigningKey.ofTickets(new HoldTokenSigner("main", "a secret".getBytes(UTF_8)));
+  private static final SigningKey KEY = SigningKey.ofTickets("a secret".getBytes(UTF_8));
   private static final TicketShow SHOW =
       new TicketShow(
           "A tragedy",

@@ -3,7 +3,6 @@ package io.seatkeeper.server.ticketing.ticket;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.testsupport.Repository;
 import io.vertx.core.json.JsonObject;
@@ -56,6 +55,6 @@ class TicketVectorTest {
   }
 
   private static SigningKey key(byte[] tokenSecret) {
-    return SigningKey.ofTickets(new HoldTokenSigner("main", tokenSecret));
+    return SigningKey.ofTickets(tokenSecret);
   }
 }

@@ -15,6 +15,7 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Reply;
@@ -22,6 +23,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKey;
 import io.seatkeeper.server.api.admin.access.KeyResponses.AccessKeys;
 import io.seatkeeper.server.api.admin.access.KeyResponses.NewAccessKey;
+import io.seatkeeper.server.api.admin.idempotency.RequestRandomness;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -31,6 +33,8 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.keys.BuyerSecrets;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -38,6 +42,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.RouteAccess;
@@ -72,8 +77,11 @@ public final class KeyEndpoints {
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
+  private final Keyring keyring;
 
-  public KeyEndpoints(ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys) {
+  public KeyEndpoints(
+      ShardRouter shards, CommandDispatcher dispatcher, ApiKeyCache keys, Keyring keyring) {
+    this.keyring = keyring;
     this.shards = shards;
     this.dispatcher = dispatcher;
     this.keys = keys;
@@ -120,10 +128,7 @@ public final class KeyEndpoints {
     return shards.catalogue().read(view -> Workspaces.find(view, caller.workspace()));
   }
 
-  /**
-   * Derives the key from the request's identity, so that a retry returns the same key. Skips
-   * revoked keys, which a retry would otherwise restore once the log has evicted the request.
-   */
+  /** A retry returns the same key, but never brings it back once it is revoked. */
   private ApiResponse add(Exchange exchange) throws InterruptedException {
     KeyRequests.NewKey wanted = exchange.body(KeyRequests.NewKey.class);
     boolean secret = isSecret(wanted);
@@ -133,43 +138,34 @@ public final class KeyEndpoints {
     }
     WorkspaceView workspace = workspaceOf(exchange.credential());
     RequestKey requestKey = exchange.keys().privateRequestKey();
-    String before = deriveKey(workspace, secret, requestKey);
-    String key = before;
-    for (RequestKey next = requestKey; isRevoked(workspace, key); next = nextRequestKey(next)) {
-      before = key;
-      key = deriveKey(workspace, secret, nextRequestKey(next));
+    byte[] random =
+        new RequestRandomness(shards.catalogue(), dispatcher, keyring).of(exchange).apply("key");
+    String key = WorkspaceKeys.formatKey(workspace.mode(), secret, random);
+    String hash = WorkspaceKeys.storedHash(key, keyring.stored().seals());
+    ApiResponse added =
+        ApiResponse.json(201, new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, key))
+            .withHeader("cache-control", "no-store");
+    if (isRevoked(workspace, hash)) {
+      return added;
     }
-    AddKey command =
-        new AddKey(workspace.workspace(), wanted.name(), secret, WorkspaceKeys.hash(key), role);
+    AddKey command = new AddKey(workspace.workspace(), wanted.name(), secret, hash, role);
     Reply reply = submitAndRefresh(new Request(command, requestKey));
-    // The log may still know the request, and answer for the key that was revoked since.
-    String returnedKey = isKnown(workspaceOf(exchange.credential()), key) ? key : before;
-    NewAccessKey added = new NewAccessKey(wanted.name(), secret ? SECRET : PUBLIC, returnedKey);
-    return CommandDispatcher.withCausalToken(ApiResponse.json(201, added), reply)
-        .withHeader("cache-control", "no-store");
+    if (workspaceOf(exchange.credential()).keys().stream()
+        .noneMatch(known -> known.hash().equals(hash))) {
+      // The log remembers an earlier attempt, whose key this one could not learn.
+      throw Problem.of(Rejection.KEY_EXISTS, wanted.name()).toException();
+    }
+    if (keyring.lacksBuyerSecret(hash)) {
+      String sealed = keyring.seal(WorkspaceKeys.hash(key));
+      submitAndRefresh(
+          Request.unkeyed(BuyerSecrets.storeCommand(workspace.workspace(), hash, sealed)));
+    }
+    return CommandDispatcher.withCausalToken(added, reply);
   }
 
-  private static String deriveKey(WorkspaceView workspace, boolean secret, RequestKey requestKey) {
-    return WorkspaceKeys.deriveKey(
-        workspace.mode(), secret, workspace.tokenSecret().toArray(), requestKey);
-  }
-
-  private static RequestKey nextRequestKey(RequestKey requestKey) {
-    return new RequestKey(
-        requestKey.identityHigh(),
-        requestKey.identityLow(),
-        requestKey.digestHigh(),
-        requestKey.digestLow() + 1);
-  }
-
-  private boolean isRevoked(WorkspaceView workspace, String key) {
-    String document = REVOKED.prefix() + WorkspaceKeys.hash(key);
+  private boolean isRevoked(WorkspaceView workspace, String hash) {
+    String document = REVOKED.prefix() + hash;
     return shards.catalogue().read(view -> view.document(workspace.workspace(), document)) != null;
-  }
-
-  private static boolean isKnown(WorkspaceView workspace, String key) {
-    String hash = WorkspaceKeys.hash(key);
-    return workspace.keys().stream().anyMatch(known -> known.hash().equals(hash));
   }
 
   private static boolean isSecret(KeyRequests.NewKey wanted) {

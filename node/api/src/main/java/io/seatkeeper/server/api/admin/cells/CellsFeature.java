@@ -24,7 +24,7 @@ public final class CellsFeature extends ApiFeature {
         new ArrayList<>(
             List.of(
                 new GlobalWorkspaces(catalogue, sender),
-                new GlobalDocuments(catalogue, sender, kinds),
+                new GlobalDocuments(catalogue, sender, kinds, cells),
                 new GlobalCharts(catalogue, sender)));
     kinds.personalData().stream()
         .filter(kind -> kind.location() == Location.GLOBAL)

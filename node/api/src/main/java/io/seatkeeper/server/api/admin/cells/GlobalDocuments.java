@@ -13,12 +13,16 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
 import io.seatkeeper.server.api.inventory.shows.PictureStore;
+import io.seatkeeper.server.cell.CellCall;
+import io.seatkeeper.server.cell.Cells;
+import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +31,24 @@ final class GlobalDocuments implements GlobalData {
   private final Shard catalogue;
   private final IdempotentCommandSender sender;
   private final DataKinds kinds;
+  private final CellCall<ReturnedKey, CellCall.Empty> returnKey;
   private @Nullable Cursor cursor;
   private Listing listing = Listing.of(List.of());
 
-  GlobalDocuments(Shard catalogue, IdempotentCommandSender sender, DataKinds kinds) {
+  /** A version of a signing key that only the calling cell has. */
+  @io.avaje.jsonb.Json
+  record ReturnedKey(String workspace, StoredSigningKey version) {}
+
+  GlobalDocuments(Shard catalogue, IdempotentCommandSender sender, DataKinds kinds, Cells cells) {
+    this.returnKey =
+        cells.define(
+            "return-signing-key",
+            ReturnedKey.class,
+            CellCall.Empty.class,
+            key -> {
+              sender.send(catalogue, key.version.storeCommand(key.workspace));
+              return new CellCall.Empty();
+            });
     this.catalogue = catalogue;
     this.sender = sender;
     this.kinds = kinds;
@@ -91,6 +109,13 @@ final class GlobalDocuments implements GlobalData {
 
   @Override
   public void remove(Item item) throws InterruptedException {
+    if (StoredSigningKey.KIND.matches(item.name())) {
+      // One of the two cells was restored, and the tickets of this version must stay valid.
+      byte[] content = Objects.requireNonNull(read(item));
+      var _ =
+          returnKey.onPrimary(new ReturnedKey(item.workspace(), StoredSigningKey.parse(content)));
+      return;
+    }
     sender.send(
         catalogue, new RemovePaper(item.workspace(), item.name(), PaperCommand.ANY_REVISION));
   }

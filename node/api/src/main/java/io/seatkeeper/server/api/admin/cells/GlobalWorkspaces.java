@@ -19,7 +19,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** The workspaces and their API keys. */
-record GlobalWorkspaces(Shard catalogue, IdempotentCommandSender sender) implements GlobalData {
+public record GlobalWorkspaces(Shard catalogue, IdempotentCommandSender sender)
+    implements GlobalData {
   @Override
   public String name() {
     return "workspaces";
@@ -81,7 +82,7 @@ record GlobalWorkspaces(Shard catalogue, IdempotentCommandSender sender) impleme
   }
 
   /** The next command towards the wanted keys; null once the workspace has them. */
-  static @Nullable Command nextStep(WorkspaceView workspace, List<WorkspaceKey> wanted) {
+  public static @Nullable Command nextStep(WorkspaceView workspace, List<WorkspaceKey> wanted) {
     List<WorkspaceKey> stale =
         workspace.keys().stream()
             .filter(key -> wanted.stream().noneMatch(each -> each.hash().equals(key.hash())))

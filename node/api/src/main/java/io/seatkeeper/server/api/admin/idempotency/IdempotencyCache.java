@@ -31,6 +31,7 @@ import io.seatkeeper.server.exchange.Endpoint;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.Route.Replay;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -93,13 +94,16 @@ public final class IdempotencyCache {
   private final CommandDispatcher dispatcher;
   private final TimeSource time;
   private final Shard catalogue;
+  private final Keyring keyring;
 
   public IdempotencyCache(
       ShardRouter shards,
       EventDirectory events,
       CommandDispatcher dispatcher,
       TimeSource time,
-      CellMoves moves) {
+      CellMoves moves,
+      Keyring keyring) {
+    this.keyring = keyring;
     this.moves = moves;
     this.shards = shards;
     this.events = events;
@@ -246,9 +250,11 @@ public final class IdempotencyCache {
                     each.read(view -> Stream.ofNullable(view.document(slot.workspace, slot.name))))
             .max(Comparator.comparingLong(StoredDocument::storedWallMillis))
             .orElse(null);
-    return stored == null || stored.storedWallMillis() < expiryCutoffMillis()
-        ? null
-        : EncryptedResponse.decrypt(stored.bytes().toArray(), slot.secret.toArray());
+    byte[] encrypted =
+        stored == null || stored.storedWallMillis() < expiryCutoffMillis()
+            ? null
+            : keyring.open(stored.bytes().toArray());
+    return encrypted == null ? null : EncryptedResponse.decrypt(encrypted, slot.secret.toArray());
   }
 
   /** Events on other shards go on selling while the catalogue has no leader. */
@@ -270,8 +276,10 @@ public final class IdempotencyCache {
       throws IOException, GeneralSecurityException, InterruptedException {
     ApiResponse kept =
         route.replay() == Replay.CACHED ? response : ApiResponse.empty(response.status());
-    Bytes sealed = Bytes.copyOf(EncryptedResponse.encrypt(kept, slot.secret.toArray()));
+    byte[] encrypted = EncryptedResponse.encrypt(kept, slot.secret.toArray());
     try {
+      // Somebody who has a backup may guess a request and its idempotency key.
+      Bytes sealed = Bytes.copyOf(keyring.seal(encrypted));
       dispatcher.submit(
           slot.shard,
           Request.unkeyed(

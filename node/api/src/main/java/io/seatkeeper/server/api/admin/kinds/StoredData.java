@@ -52,6 +52,8 @@ import io.seatkeeper.server.api.shop.tickets.ScannerKeys;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.cell.CellMove;
+import io.seatkeeper.server.keys.BuyerSecrets;
+import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
@@ -131,6 +133,8 @@ public final class StoredData {
               StaffGrants.KIND,
               RevokedSessions.KIND,
               KeyEndpoints.REVOKED,
+              StoredSigningKey.KIND,
+              BuyerSecrets.KIND,
               IdempotencyCache.KIND,
               LaterSales.KIND,
               RestoreRecord.KIND,

@@ -17,6 +17,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.quarantine.RestoreRecord;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.keys.SealingKeys;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
@@ -35,6 +36,8 @@ public final class ClusterRestore {
   private static final int SERIES = 0xFFFFFF;
 
   private final BackupSource source;
+  private final SealingKeys sealingKeys;
+  private final Path dataDirectory;
   private final boolean quarantined;
   private final TimeSource time;
   private @Nullable Report report;
@@ -57,7 +60,14 @@ public final class ClusterRestore {
       boolean complete,
       CellDirectory cells) {}
 
-  private ClusterRestore(BackupSource source, boolean quarantined, TimeSource time) {
+  private ClusterRestore(
+      BackupSource source,
+      SealingKeys sealingKeys,
+      Path dataDirectory,
+      boolean quarantined,
+      TimeSource time) {
+    this.sealingKeys = sealingKeys;
+    this.dataDirectory = dataDirectory;
     this.source = source;
     this.quarantined = quarantined;
     this.time = time;
@@ -66,13 +76,19 @@ public final class ClusterRestore {
   /**
    * Makes the empty data directory the first node's of a new cluster.
    *
+   * @param sealingKeys open the backup's secrets; without them, the report says what to enter again
    * @param quarantined whether the cluster stays read-only and silent until it is promoted
    * @throws StorageException when the directory is not empty, or the backup is damaged
    */
   public static Report restore(
-      BackupSource source, Path dataDirectory, boolean quarantined, TimeSource time)
+      BackupSource source,
+      SealingKeys sealingKeys,
+      Path dataDirectory,
+      boolean quarantined,
+      TimeSource time)
       throws IOException, InterruptedException {
-    ClusterRestore restore = new ClusterRestore(source, quarantined, time);
+    ClusterRestore restore =
+        new ClusterRestore(source, sealingKeys, dataDirectory, quarantined, time);
     var _ = source.restore(dataDirectory, restore::finish);
     return Objects.requireNonNull(restore.report);
   }
@@ -141,6 +157,7 @@ public final class ClusterRestore {
       if (source instanceof RestorePoint) {
         revocations.revokeStaffAccess(point);
       }
+      new RestoredKeys(cluster, sealingKeys, time).renew(dataDirectory, known);
       cluster.apply(
           DataDirectory.MAIN,
           record.storeCommand(ApiKeyCache.primaryWorkspace(workspaces).workspace()));

@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
@@ -87,14 +88,16 @@ public final class LaterSalesReport {
   }
 
   /** The latest Stripe keys that were entered in the box office, of the live workspace if any. */
-  public @Nullable StripeKeys stripeKeys() {
+  public @Nullable StripeKeys stripeKeys(SealingKeys sealing) {
     List<WorkspaceView> workspaces = end.catalogue().workspaces();
     if (workspaces.isEmpty()) {
       return null;
     }
     String workspace = ApiKeyCache.primaryWorkspace(workspaces).workspace();
-    StripeKeys latest = RestoredConnections.stripeKeys(end.catalogue(), workspace);
-    return latest == null ? RestoredConnections.stripeKeys(start.catalogue(), workspace) : latest;
+    StripeKeys latest = RestoredConnections.stripeKeys(end.catalogue(), workspace, sealing);
+    return latest == null
+        ? RestoredConnections.stripeKeys(start.catalogue(), workspace, sealing)
+        : latest;
   }
 
   /**

@@ -90,8 +90,8 @@ record Revocations(OfflineCluster cluster, ShardView later) {
       RevokeKey revoke = new RevokeKey(restored.workspace(), key.name());
       if (cluster.tryApply(DataDirectory.MAIN, revoke) instanceof Refused) {
         // A workspace must have an owner's key, so it gets one that nobody has.
-        String hash = WorkspaceKeys.hash(UUID.randomUUID().toString());
-        String name = "unusable-" + hash.substring(0, 8);
+        String hash = WorkspaceKeys.storedHash("sk_" + UUID.randomUUID(), true);
+        String name = "unusable-" + hash.substring(hash.length() - 8);
         cluster.apply(DataDirectory.MAIN, new AddKey(restored.workspace(), name, true, hash));
         cluster.apply(DataDirectory.MAIN, revoke);
       }

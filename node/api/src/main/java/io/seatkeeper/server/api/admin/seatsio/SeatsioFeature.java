@@ -31,7 +31,11 @@ public final class SeatsioFeature extends ApiFeature {
     SeatsioEventList eventList = new SeatsioEventList(context.shards(), context.cells(), events);
     SeatsioHoldTokens tokens =
         new SeatsioHoldTokens(
-            context.shards(), context.dispatcher(), context.leases(), context.cells());
+            context.shards(),
+            context.dispatcher(),
+            context.leases(),
+            context.cells(),
+            context.keyring());
     SeatsioCharts charts =
         new SeatsioCharts(
             context.shards(),

@@ -15,7 +15,6 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
-import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.HoldTokenSigner;
@@ -26,6 +25,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -47,6 +47,7 @@ final class SeatsioHoldTokens {
 
   private final ShardRouter shards;
   private final Cells cells;
+  private final Keyring keyring;
   private final CommandDispatcher dispatcher;
   private final TokenLeaseConverter tokenLeaseConverter;
   private final SecureRandom random = new SecureRandom();
@@ -75,7 +76,9 @@ final class SeatsioHoldTokens {
       ShardRouter shards,
       CommandDispatcher dispatcher,
       TokenLeaseConverter tokenLeaseConverter,
-      Cells cells) {
+      Cells cells,
+      Keyring keyring) {
+    this.keyring = keyring;
     this.cells = cells;
     this.shards = shards;
     this.dispatcher = dispatcher;
@@ -202,15 +205,10 @@ final class SeatsioHoldTokens {
   }
 
   private HoldToken verify(SignedToken token) {
-    byte[] secret =
-        shards
-            .catalogue()
-            .read(view -> Workspaces.find(view, token.workspace))
-            .tokenSecret()
-            .toArray();
     return tokenLeaseConverter
         .origin()
-        .toLocal(new HoldTokenSigner(token.workspace, secret).verify(token.text));
+        .toLocal(
+            new HoldTokenSigner(token.workspace, keyring.of(token.workspace)).verify(token.text));
   }
 
   private List<Lifetime> lifetimesInCells(HoldToken token) throws InterruptedException {

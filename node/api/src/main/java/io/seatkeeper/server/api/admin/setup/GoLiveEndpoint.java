@@ -4,7 +4,6 @@ import static io.seatkeeper.server.exchange.CellRouting.Fixed.PRIMARY;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
-import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.CreateWorkspace;
 import io.seatkeeper.core.command.Command.Mode;
@@ -13,12 +12,17 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.cells.GlobalWorkspaces;
+import io.seatkeeper.server.api.admin.idempotency.RequestRandomness;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.RealStart;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.RealWorkspace;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
@@ -27,6 +31,7 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -38,9 +43,9 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 
 /**
  * Creates the live workspace and copies the test workspace's data to it, except its sales. Progress
@@ -61,14 +66,12 @@ public final class GoLiveEndpoint {
           QuotaClass.NORMAL);
 
   private static final String NAME = "move";
-  private static final int TOKEN_SECRET_BYTES = 32;
-
-  /** A fixed input to the key derivation, so that every retry returns the same keys. */
-  private static final RequestKey KEY_SEED = new RequestKey(0, 0, 0, 0);
 
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
   private final ApiKeyCache keys;
+  private final Keyring keyring;
+  private final TimeSource time;
   private final GoLiveSteps steps;
   private final CarryOver webhooks;
   private final DocumentStore<Progress> progress;
@@ -99,11 +102,15 @@ public final class GoLiveEndpoint {
       CommandDispatcher dispatcher,
       DocumentStores stores,
       ApiKeyCache keys,
+      Keyring keyring,
+      TimeSource time,
       GoLiveSteps steps,
       CarryOver webhooks) {
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
     this.keys = keys;
+    this.keyring = keyring;
+    this.time = time;
     this.steps = steps;
     this.webhooks = webhooks;
     this.progress = stores.of(PROGRESS);
@@ -143,7 +150,16 @@ public final class GoLiveEndpoint {
     permit.acquire();
     try {
       steps.catchUp();
-      WorkspaceKeys live = migrateWorkspace(exchange.credential().workspace(), asked);
+      String test = exchange.credential().workspace();
+      Function<String, byte[]> random =
+          new RequestRandomness(catalogue, dispatcher, keyring).of(exchange);
+      WorkspaceKeys live =
+          new WorkspaceKeys(
+              test.equals("real") ? "live" : "real",
+              Mode.LIVE,
+              WorkspaceKeys.formatKey(Mode.LIVE, true, random.apply("secret")),
+              WorkspaceKeys.formatKey(Mode.LIVE, false, random.apply("public")));
+      migrateWorkspace(test, live, asked);
       keys.refresh();
       RealWorkspace answer =
           new RealWorkspace(
@@ -156,15 +172,13 @@ public final class GoLiveEndpoint {
     }
   }
 
-  private WorkspaceKeys migrateWorkspace(String test, String asked) throws InterruptedException {
-    List<WorkspaceView> all = catalogue.read(ShardView::workspaces);
-    WorkspaceKeys live =
-        deriveLiveKeys(
-            all.stream().filter(each -> each.workspace().equals(test)).findFirst().orElseThrow());
-    boolean liveExists = all.stream().anyMatch(each -> each.mode() == Mode.LIVE);
+  private void migrateWorkspace(String test, WorkspaceKeys live, String asked)
+      throws InterruptedException {
+    boolean liveExists =
+        catalogue.read(ShardView::workspaces).stream().anyMatch(each -> each.mode() == Mode.LIVE);
     Progress done = progress.get(test, NAME).record();
-    if (done.asked().equals(asked)) {
-      return live;
+    if (done.asked().equals(asked) && hasKeys(live)) {
+      return;
     }
     if (liveExists && !isUnderWay(test)) {
       throw Problem.of(
@@ -177,9 +191,9 @@ public final class GoLiveEndpoint {
       // Changes nothing while a cell is missing.
       var _ = steps.eventNumbers(test);
       storeProgress(test, Progress.NONE);
-      if (!liveExists) {
-        createLiveWorkspace(live);
-      }
+    }
+    ensureLiveWorkspace(live, liveExists);
+    if (!done.copied()) {
       copyData(test, live.workspace());
       done = storeProgress(test, new Progress("", true, steps.eventNumbers(test)));
     }
@@ -190,7 +204,6 @@ public final class GoLiveEndpoint {
           storeProgress(test, new Progress("", true, done.left().subList(1, done.left().size())));
     }
     storeProgress(test, new Progress(asked, true, List.of()));
-    return live;
   }
 
   private Progress storeProgress(String test, Progress now) throws InterruptedException {
@@ -198,26 +211,33 @@ public final class GoLiveEndpoint {
     return now;
   }
 
-  private static WorkspaceKeys deriveLiveKeys(WorkspaceView test) {
-    byte[] secret = test.tokenSecret().toArray();
-    return new WorkspaceKeys(
-        test.workspace().equals("real") ? "live" : "real",
-        Mode.LIVE,
-        WorkspaceKeys.deriveKey(Mode.LIVE, true, secret, KEY_SEED),
-        WorkspaceKeys.deriveKey(Mode.LIVE, false, secret, new RequestKey(0, 0, 0, 1)));
+  private WorkspaceView find(WorkspaceKeys live) {
+    return catalogue.read(view -> Workspaces.find(view, live.workspace()));
   }
 
-  private void createLiveWorkspace(WorkspaceKeys live) throws InterruptedException {
-    byte[] tokenSecret = new byte[TOKEN_SECRET_BYTES];
-    new SecureRandom().nextBytes(tokenSecret);
-    submit(
-        catalogue,
-        new CreateWorkspace(
-            live.workspace(),
-            Mode.LIVE,
-            WorkspaceKeys.hash(live.secretKey()),
-            WorkspaceKeys.hash(live.publicKey()),
-            Bytes.copyOf(tokenSecret)));
+  private boolean hasKeys(WorkspaceKeys live) {
+    String hash = WorkspaceKeys.hash(live.publicKey());
+    WorkspaceView workspace = find(live);
+    return workspace.publicKeyHash().equals(hash)
+        || workspace.keys().stream().anyMatch(key -> key.hash().equals(hash));
+  }
+
+  /** Nobody has seen the keys of an interrupted request, so another request replaces them. */
+  private void ensureLiveWorkspace(WorkspaceKeys live, boolean exists) throws InterruptedException {
+    CreateWorkspace create = NewWorkspace.createCommand(live, keyring.stored().seals());
+    if (!exists) {
+      submit(catalogue, create);
+    }
+    List<WorkspaceKey> wanted =
+        List.of(
+            new WorkspaceKey("secret", true, create.secretKeyHash(), 0),
+            new WorkspaceKey("public", false, create.publicKeyHash(), 0));
+    for (Command step = GlobalWorkspaces.nextStep(find(live), wanted);
+        step != null;
+        step = GlobalWorkspaces.nextStep(find(live), wanted)) {
+      submit(catalogue, step);
+    }
+    NewWorkspace.storeKeys(keyring, live, time.millis(), each -> submit(catalogue, each));
   }
 
   private void copyData(String test, String live) throws InterruptedException {

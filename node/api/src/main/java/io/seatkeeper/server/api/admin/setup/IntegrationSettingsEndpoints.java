@@ -122,7 +122,9 @@ final class IntegrationSettingsEndpoints {
         "/fromName",
         "Enter the name on one line, without < > ( ) @ or quotes.");
     MailAccount account =
-        typed.password() == null ? typed.withPassword(storedPasswordFor(typed)) : typed;
+        typed.password() == null
+            ? typed.withPassword(storedPasswordFor(typed))
+            : IntegrationSettingsStore.mapSecrets(typed, store::seal);
     require(
         IntegrationSettingsStore.orEmpty(account.user()).isEmpty()
             == IntegrationSettingsStore.orEmpty(account.password()).isEmpty(),
@@ -148,7 +150,8 @@ final class IntegrationSettingsEndpoints {
         kept.host().equals(wanted.host())
             && kept.port() == wanted.port()
             && kept.security().equals(wanted.security())
-            && Objects.equals(kept.user(), wanted.user());
+            && Objects.equals(kept.user(), wanted.user())
+            && store.opens(IntegrationSettingsStore.orEmpty(kept.password()));
     return same ? kept.password() : null;
   }
 
@@ -173,7 +176,7 @@ final class IntegrationSettingsEndpoints {
             ? "These are live keys, but this workspace is in test mode. Add them after you go live."
             : "These are sandbox keys, which cannot take real payments. A live workspace needs live"
                 + " keys.");
-    return storeCardKeys(exchange, typed);
+    return storeCardKeys(exchange, IntegrationSettingsStore.mapSecrets(typed, store::seal));
   }
 
   private ApiResponse storeCardKeys(Exchange exchange, CardKeys keys) throws InterruptedException {

@@ -18,6 +18,8 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.certificate.StoredCertificate;
+import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,7 +64,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   static final String MAIL = "mail";
   static final String CARDS = "cards";
   static final String ADDRESS = "address";
-  private static final String CERTIFICATE = "certificate";
+  static final String CERTIFICATE = "certificate";
 
   final DocumentStore<MailAccount> mail;
   final DocumentStore<CardKeys> cards;
@@ -74,6 +77,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   private final EventDirectory events;
   private final Restores restores;
   private final Scheduler scheduler;
+  private final Keyring keyring;
   private final IntegrationFileSettings fileSettings;
   private final Map<Mode, CardKeys> activeCardKeys = new EnumMap<>(Mode.class);
 
@@ -84,6 +88,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
       EventDirectory events,
       Restores restores,
       DocumentStores stores,
+      Keyring keyring,
       Scheduler scheduler,
       IntegrationFileSettings fileSettings,
       boolean primaryCell) {
@@ -94,6 +99,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     this.events = events;
     this.restores = restores;
     this.scheduler = scheduler;
+    this.keyring = keyring;
     this.fileSettings = fileSettings;
     this.mail = stores.of(KIND);
     this.cards = stores.of(KIND.withType(CardKeys.class, CardKeys.NONE));
@@ -131,18 +137,67 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   synchronized void refresh() {
     String pages = publicOrigin();
     MailAccount account = readClusterSetting(mail, MAIL).record();
+    String password = keyring.open(orEmpty(account.password()));
     mailServer.choose(
-        account.host().isEmpty() || pages.isEmpty() ? null : toMailSettings(account, pages), pages);
+        account.host().isEmpty() || pages.isEmpty() || password == null
+            ? null
+            : toMailSettings(account.withPassword(password), pages),
+        pages);
     for (Mode mode : Mode.values()) {
       CardKeys keys =
           workspaces().stream()
               .filter(workspace -> workspace.mode() == mode)
               .findFirst()
               .map(workspace -> cards.get(workspace.workspace(), CARDS).record())
+              .map(stored -> open(stored, keyring.sealingKeys()))
               .orElse(CardKeys.NONE);
       if (!keys.equals(activeCardKeys.getOrDefault(mode, CardKeys.NONE))
           && !paymentSettings.providers().isFixed(mode)) {
         applyCardKeys(mode, keys);
+      }
+    }
+  }
+
+  /** Returns the keys in plain text; none if their sealing key is missing. */
+  static CardKeys open(CardKeys stored, SealingKeys sealing) {
+    String secret = sealing.open(stored.secret());
+    String webhook = sealing.open(orEmpty(stored.webhook()));
+    return secret == null || secret.isEmpty() || webhook == null
+        ? CardKeys.NONE
+        : new CardKeys(secret, stored.publishable(), webhook);
+  }
+
+  /** Returns the keys with a function applied to their secrets. */
+  static CardKeys mapSecrets(CardKeys keys, UnaryOperator<String> change) {
+    String webhook = keys.webhook();
+    return new CardKeys(
+        change.apply(keys.secret()),
+        keys.publishable(),
+        webhook == null ? null : change.apply(webhook));
+  }
+
+  static MailAccount mapSecrets(MailAccount account, UnaryOperator<String> change) {
+    String password = account.password();
+    return password == null ? account : account.withPassword(change.apply(password));
+  }
+
+  String seal(String secret) {
+    return keyring.seal(secret);
+  }
+
+  /** Whether this node can use a stored secret. */
+  boolean opens(String stored) {
+    return keyring.open(stored) != null;
+  }
+
+  /** Seals what was stored under an earlier feature version. */
+  void resealAll() throws InterruptedException {
+    if (primaryCell && catalogue.isLedHere()) {
+      for (WorkspaceView each : workspaces()) {
+        String workspace = each.workspace();
+        mail.replace(workspace, MAIL, stored -> mapSecrets(stored, keyring::reseal));
+        cards.replace(workspace, CARDS, stored -> mapSecrets(stored, keyring::reseal));
+        certificate.replace(workspace, CERTIFICATE, stored -> stored.mapKeys(keyring::reseal));
       }
     }
   }
@@ -213,7 +268,8 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
 
   @Override
   public StoredCertificate storedCertificate() {
-    return readClusterSetting(certificate, CERTIFICATE).record();
+    // Without its keys, a certificate is simply ordered again.
+    return readClusterSetting(certificate, CERTIFICATE).record().mapKeys(keyring::open);
   }
 
   @Override
@@ -222,7 +278,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
         ApiKeyCache.primaryWorkspace(workspaces()).workspace(),
         CERTIFICATE,
         PaperCommand.ANY_REVISION,
-        kept);
+        kept.mapKeys(keyring::seal));
   }
 
   @Override

@@ -1,15 +1,19 @@
 package io.seatkeeper.server.api.admin.setup;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.CardKeys;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.MailAccount;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
+import java.util.Comparator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the credentials for outside services from a backup's catalogue. */
+/** Reads the credentials for outside services from a catalogue, such as a backup's. */
 public final class RestoredConnections {
   private static final String MAIL =
       IntegrationSettingsStore.KIND.prefix() + IntegrationSettingsStore.MAIL;
@@ -31,16 +35,29 @@ public final class RestoredConnections {
     return withdrawn;
   }
 
-  /** The Stripe keys that were entered in the box office; null for none. */
-  public static @Nullable StripeKeys stripeKeys(ShardView catalogue, String workspace) {
-    CardKeys keys = DocumentStore.read(catalogue, workspace, CARDS, CardKeys.class);
-    return keys == null || keys.secret().isEmpty()
-        ? null
-        : IntegrationSettingsStore.stripeKeys(keys);
+  /** The Stripe keys that were entered in the box office; null if none can be opened. */
+  public static @Nullable StripeKeys stripeKeys(
+      ShardView catalogue, String workspace, SealingKeys sealing) {
+    CardKeys keys = IntegrationSettingsStore.open(cardKeys(catalogue, workspace), sealing);
+    return keys.equals(CardKeys.NONE) ? null : IntegrationSettingsStore.stripeKeys(keys);
+  }
+
+  private static CardKeys cardKeys(ShardView catalogue, String workspace) {
+    return Objects.requireNonNullElse(
+        DocumentStore.read(catalogue, workspace, CARDS, CardKeys.class), CardKeys.NONE);
   }
 
   private static boolean isWithdrawn(String before, String later) {
     return !before.isEmpty() && !before.equals(later);
+  }
+
+  /** The stored password of the mail server, which all workspaces share; empty for none. */
+  public static String mailPasswordInUse(ShardView catalogue) {
+    return catalogue.workspaces().stream()
+        .filter(each -> catalogue.document(each.workspace(), MAIL) != null)
+        .min(Comparator.comparing(each -> each.mode() != Mode.LIVE))
+        .map(each -> mailPassword(catalogue, each.workspace()))
+        .orElse("");
   }
 
   private static String mailPassword(ShardView catalogue, String workspace) {
@@ -48,8 +65,8 @@ public final class RestoredConnections {
     return account == null ? "" : IntegrationSettingsStore.orEmpty(account.password());
   }
 
-  private static String stripeSecret(ShardView catalogue, String workspace) {
-    StripeKeys keys = stripeKeys(catalogue, workspace);
-    return keys == null ? "" : keys.secret();
+  /** The Stripe secret key as it is stored; empty for none. */
+  public static String stripeSecret(ShardView catalogue, String workspace) {
+    return cardKeys(catalogue, workspace).secret();
   }
 }

@@ -48,6 +48,7 @@ public final class SetupFeature extends ApiFeature {
             context.events(),
             context.restores(),
             context.stores(),
+            context.keyring(),
             context.scheduler(),
             fileSettings,
             context.cells().directory().isPrimary());
@@ -58,6 +59,8 @@ public final class SetupFeature extends ApiFeature {
             context.dispatcher(),
             context.stores(),
             keys,
+            context.keyring(),
+            context.time(),
             new GoLiveSteps(
                 context.cells(),
                 context.catalogue(),
@@ -101,6 +104,9 @@ public final class SetupFeature extends ApiFeature {
     store.refresh();
     schedule(
         scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "connections", store::refresh));
+    schedule(
+        scheduler ->
+            PeriodicTask.every(scheduler, EVERY_MILLIS, "reseal-connections", store::resealAll));
     schedule(
         scheduler ->
             PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));

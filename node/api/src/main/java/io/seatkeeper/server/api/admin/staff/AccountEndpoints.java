@@ -27,6 +27,7 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
 import java.net.URLEncoder;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -134,11 +135,13 @@ final class AccountEndpoints {
           "/action", "Two-factor authentication is already on. Turn it off first.");
     }
     StaffAccount account =
-        stored.account().withSecondFactor(stored.account().secondFactor().withNewSecret());
+        stored
+            .account()
+            .withSecondFactor(stored.account().secondFactor().withNewSecret(store.keyring));
     store.save(stored, account);
     String organiser = profiles.letterhead(stored.workspace()).name();
     String issuer = urlEncode(organiser.isEmpty() ? "Seatkeeper" : organiser.replace(":", ""));
-    String secret = account.secondFactor().secret();
+    String secret = Objects.requireNonNull(store.keyring.open(account.secondFactor().secret()));
     TicketQrCode code =
         TicketQrCode.of(
             "otpauth://totp/"
@@ -155,7 +158,7 @@ final class AccountEndpoints {
   }
 
   private SecondFactor confirmTotp(SecondFactor factor, String code) {
-    SecondFactor enabled = factor.afterCode(code, time.millis());
+    SecondFactor enabled = factor.afterCode(code, time.millis(), store.keyring.sealingKeys());
     if (enabled == null) {
       throw Problems.invalidValue(
           "/code",

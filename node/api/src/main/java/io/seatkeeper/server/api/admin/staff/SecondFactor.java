@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.eatthepath.otp.TimeBasedOneTimePasswordGenerator;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.text.NormalizedText;
 import java.security.InvalidKeyException;
 import java.security.MessageDigest;
@@ -12,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.util.encoders.Base32;
@@ -20,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An account's TOTP (RFC 6238) and recovery codes.
  *
- * @param secret in base 32; empty for none
+ * @param secret in base 32, and then sealed; empty for none
  * @param enabled whether a first code has confirmed the secret
  * @param lastStep the time step of the last code accepted, so that no code works twice
  * @param recoveryCodes the hashes of the unused codes
@@ -45,9 +48,9 @@ record SecondFactor(
   private static final int RECOVERY_CODE_BYTES = 10;
 
   /** With a new secret that still has to be confirmed. */
-  SecondFactor withNewSecret() {
+  SecondFactor withNewSecret(Keyring keyring) {
     return new SecondFactor(
-        Base32.toBase32String(StaffSecrets.randomBytes(SECRET_BYTES)),
+        keyring.seal(Base32.toBase32String(StaffSecrets.randomBytes(SECRET_BYTES))),
         false,
         0,
         recoveryCodes,
@@ -55,25 +58,31 @@ record SecondFactor(
         0);
   }
 
+  SecondFactor resealed(Keyring keyring) {
+    return new SecondFactor(
+        keyring.reseal(secret), enabled, lastStep, recoveryCodes, failures, lockedUntilMillis);
+  }
+
   SecondFactor withoutTotp() {
     return new SecondFactor("", false, 0, recoveryCodes, 0, 0);
   }
 
   /** The state after a code from the app; null if it is wrong. A clock may be one step off. */
-  @Nullable SecondFactor afterCode(String typed, long nowMillis) {
+  @Nullable SecondFactor afterCode(String typed, long nowMillis, SealingKeys sealing) {
+    String opened = Objects.requireNonNullElse(sealing.open(secret), "");
     byte[] code = normaliseCode(typed).getBytes(UTF_8);
     long now = nowMillis / STEP_MILLIS;
     for (long step = Math.max(now - 1, lastStep + 1);
-        step <= now + 1 && !secret.isEmpty();
+        step <= now + 1 && !opened.isEmpty();
         step++) {
-      if (MessageDigest.isEqual(code, codeAt(step).getBytes(UTF_8))) {
+      if (MessageDigest.isEqual(code, codeAt(opened, step).getBytes(UTF_8))) {
         return new SecondFactor(secret, true, step, recoveryCodes, 0, 0);
       }
     }
     return null;
   }
 
-  private String codeAt(long step) {
+  private static String codeAt(String secret, long step) {
     try {
       return TOTP.generateOneTimePasswordString(
           new SecretKeySpec(Base32.decode(secret), TOTP.getAlgorithm()),

@@ -19,7 +19,12 @@ public final class StaffFeature extends ApiFeature {
       MailGuard guard) {
     StaffStore store =
         new StaffStore(
-            context.catalogue(), context.personalData(), context.stores(), context.time(), keys);
+            context.catalogue(),
+            context.personalData(),
+            context.stores(),
+            context.time(),
+            keys,
+            context.keyring());
     StaffEmails emails =
         new StaffEmails(
             context.personalData(),

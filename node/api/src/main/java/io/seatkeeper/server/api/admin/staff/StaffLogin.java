@@ -177,7 +177,15 @@ public final class StaffLogin {
     if (after == null) {
       requireNoWait(
           (int) Math.ceilDiv(Math.max(0, before.lockedUntilMillis() - time.millis()), 1000));
-      after = before.afterCode(code, time.millis());
+      if (store.keyring.open(before.secret()) == null) {
+        throw Problem.of(
+                ProblemCode.SECOND_FACTOR_NEEDED,
+                "Your authenticator app does not work since the restore. Enter a recovery code, or"
+                    + " ask an owner for a new link.")
+            .withPointer("/code")
+            .toException();
+      }
+      after = before.afterCode(code, time.millis(), store.keyring.sealingKeys());
     }
     store.save(
         stored,

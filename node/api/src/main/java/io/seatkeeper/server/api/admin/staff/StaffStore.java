@@ -5,6 +5,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
@@ -15,6 +16,7 @@ import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
@@ -24,8 +26,11 @@ import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +50,7 @@ public final class StaffStore {
   private final TimeSource time;
   private final PersonalDataStore personalData;
   private final ApiKeyCache keys;
+  final Keyring keyring;
   private final DocumentStore<StaffGrants> grants;
 
   /** An account as it was read; revision 0 for a new one. */
@@ -55,7 +61,9 @@ public final class StaffStore {
       PersonalDataStore personalData,
       DocumentStores stores,
       TimeSource time,
-      ApiKeyCache keys) {
+      ApiKeyCache keys,
+      Keyring keyring) {
+    this.keyring = keyring;
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.time = time;
@@ -159,8 +167,32 @@ public final class StaffStore {
         () -> {
           if (personalData.isLeader()) {
             syncGrants();
+            resealAll();
           }
         });
+  }
+
+  /** Seals the second factors that were stored under an earlier feature version. */
+  private void resealAll() throws InterruptedException {
+    for (StoredAccount stored : all()) {
+      SecondFactor sealed = stored.account.secondFactor().resealed(keyring);
+      if (!sealed.equals(stored.account.secondFactor())) {
+        save(stored, stored.account.withSecondFactor(sealed));
+      }
+    }
+  }
+
+  /** The stored second factor of each account among some records that has one, by its login. */
+  public static Map<String, String> storedSecrets(List<PersonalDataRecord> accounts) {
+    return accounts.stream()
+        .map(KIND::parse)
+        .filter(account -> account.secondFactor().enabled())
+        .collect(
+            Collectors.toMap(
+                StaffAccount::login,
+                account -> account.secondFactor().secret(),
+                (one, _) -> one,
+                TreeMap::new));
   }
 
   /** Makes the grants match the accounts, and this node's keys match the grants. */

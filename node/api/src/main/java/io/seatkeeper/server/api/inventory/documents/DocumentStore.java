@@ -249,6 +249,20 @@ public final class DocumentStore<T> {
     }
   }
 
+  /**
+   * Modifies a document, if it exists and the change alters it.
+   *
+   * @throws ProblemException if it was changed meanwhile
+   */
+  public void replace(String workspace, String name, UnaryOperator<T> change)
+      throws InterruptedException {
+    Versioned<T> stored = get(workspace, name);
+    T changed = change.apply(stored.record);
+    if (stored.revision != 0 && !changed.equals(stored.record)) {
+      store(workspace, name, stored.revision, changed);
+    }
+  }
+
   /** Returns the number of writes through this node. Does not block. */
   public long writeCount() {
     return writeCount.get();

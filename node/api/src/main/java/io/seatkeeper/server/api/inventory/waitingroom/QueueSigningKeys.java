@@ -2,9 +2,7 @@ package io.seatkeeper.server.api.inventory.waitingroom;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.waitingroom.JoinBatch;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -12,7 +10,8 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.ticketing.waitingroom.JoinBatchReceipt;
 import io.seatkeeper.server.ticketing.waitingroom.PlaceInLine;
 import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
@@ -21,35 +20,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The keys that sign a queue's receipts and registrations, derived from the workspace's secret. */
+/**
+ * The keys that sign a queue's receipts and registrations, derived from the workspace's oldest
+ * signing key, so that a rotation keeps them.
+ */
 final class QueueSigningKeys {
 
   private final TimeSource time;
   private final EventDirectory events;
-  private final Shard catalogue;
-  private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
+  private final Keyring keyring;
+  private final Map<SigningKeys.Version, SigningKey> keyPairs = new ConcurrentHashMap<>();
 
-  private record Keys(HoldTokenSigner tokens, SigningKey signing) {}
-
-  QueueSigningKeys(EventDirectory events, Shard catalogue, TimeSource time) {
+  QueueSigningKeys(EventDirectory events, Keyring keyring, TimeSource time) {
     this.events = events;
-    this.catalogue = catalogue;
+    this.keyring = keyring;
     this.time = time;
   }
 
   /** May block. */
   SigningKey signingKey(EventMetadata metadata) {
-    return workspaceKeys(metadata).signing();
+    return keyPairs.computeIfAbsent(
+        keyring.of(metadata.workspace()).lasting(),
+        version -> SigningKey.ofQueues(version.secretBytes()));
   }
 
   /** May block. */
   QueueRegistrationSecrets registrationSecrets(EventMetadata metadata) {
-    return new QueueRegistrationSecrets(workspaceKeys(metadata).tokens(), metadata.key());
+    return new QueueRegistrationSecrets(signer(metadata), metadata.key());
   }
 
   /** Returns the secret that signs requests to the organiser's SMS service. */
   WebhookSecret smsSecret(EventMetadata metadata) {
-    return new WebhookSecret(workspaceKeys(metadata).tokens().deriveSecret("line texts"));
+    return new WebhookSecret(signer(metadata).deriveSecret("line texts"));
   }
 
   /** Signs the receipt for a committed batch. */
@@ -69,24 +71,7 @@ final class QueueSigningKeys {
         Base64Url.of(batch.root()), batch.people(), now, receipt.sign(signingKey(metadata)));
   }
 
-  private Keys workspaceKeys(EventMetadata metadata) {
-    Keys known = workspaces.get(metadata.workspace());
-    if (known == null) {
-      HoldTokenSigner tokens =
-          new HoldTokenSigner(
-              metadata.workspace(), catalogue.read(view -> workspaceSecret(view, metadata)));
-      known = new Keys(tokens, SigningKey.ofQueues(tokens));
-      workspaces.put(metadata.workspace(), known);
-    }
-    return known;
-  }
-
-  private static byte[] workspaceSecret(ShardView view, EventMetadata metadata) {
-    return view.workspaces().stream()
-        .filter(each -> each.workspace().equals(metadata.workspace()))
-        .findFirst()
-        .orElseThrow(() -> Problems.eventUnknown(metadata.key()).toException())
-        .tokenSecret()
-        .toArray();
+  private HoldTokenSigner signer(EventMetadata metadata) {
+    return new HoldTokenSigner(metadata.workspace(), keyring.of(metadata.workspace()));
   }
 }

@@ -35,7 +35,7 @@ public final class WaitingRoomFeature extends ApiFeature {
       PageTexts texts,
       WebhookUrlPolicy webhookUrlPolicy) {
     QueueSigningKeys keys =
-        new QueueSigningKeys(context.events(), context.catalogue(), context.time());
+        new QueueSigningKeys(context.events(), context.keyring(), context.time());
     QueueSupplementalSettingsStore store = new QueueSupplementalSettingsStore(context.stores());
     QueueJoinBatcher batcher =
         new QueueJoinBatcher(

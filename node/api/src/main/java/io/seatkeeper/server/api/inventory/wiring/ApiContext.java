@@ -21,6 +21,7 @@ import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.cell.HoldTokenOrigin;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.TrustedProxies;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -45,6 +46,7 @@ public record ApiContext(
     ReadModel readModel,
     OrderIndex orderIndex,
     PersonalDataStore personalData,
+    Keyring keyring,
     MetricRegistry metrics,
     SetupListener setupListener,
     PaymentSettings payments,
@@ -67,6 +69,7 @@ public record ApiContext(
   public static ApiContext create(
       Node node,
       DataKinds kinds,
+      Keyring keyring,
       Path dataDirectory,
       MetricRegistry metrics,
       SetupListener setups,
@@ -101,6 +104,7 @@ public record ApiContext(
             scheduler.time(),
             kinds,
             () -> !shards.cells().isEmpty()),
+        keyring,
         metrics,
         setups,
         payments,

@@ -2,11 +2,14 @@ package io.seatkeeper.server.api.shop.changes;
 
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 
 /** The change feed and webhooks. */
 public final class ChangesFeature extends ApiFeature {
+  private static final long RESEAL_MILLIS = 1000;
+
   private final WebhookEndpoints webhooks;
   private final ChangeFeed feed;
 
@@ -29,11 +32,23 @@ public final class ChangesFeature extends ApiFeature {
     onClose(webhookClient::close);
     WebhookStore store =
         new WebhookStore(
-            context.catalogue(), context.stores(), context.time(), webhookClient, context.cells());
+            context.keyring(), context.stores(), context.time(), webhookClient, context.cells());
     webhooks = new WebhookEndpoints(store, feed, webhookUrlPolicy, context.time());
     addRoutes(webhooks.routes());
     if (!context.cells().directory().isPrimary()) {
       context.dispatcher().addListener((_, command) -> webhooks.beforeCopy(command));
+    } else {
+      schedule(
+          scheduler ->
+              PeriodicTask.every(
+                  scheduler,
+                  RESEAL_MILLIS,
+                  "reseal-webhooks",
+                  () -> {
+                    if (context.catalogue().isLedHere()) {
+                      store.resealAll();
+                    }
+                  }));
     }
     WebhookDispatcher dispatcher =
         new WebhookDispatcher(

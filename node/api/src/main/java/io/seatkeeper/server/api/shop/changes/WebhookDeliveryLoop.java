@@ -79,7 +79,10 @@ final class WebhookDeliveryLoop {
     }
     Versioned<WebhookProgress> kept = store.progress.get(hook.workspace(), hook.name());
     WebhookProgress before = kept.record();
-    if (before.cursor().isEmpty() || hook.record().paused() || before.isThrottled(time.millis())) {
+    if (before.cursor().isEmpty()
+        || hook.record().paused()
+        || !store.hasSecret(hook.record())
+        || before.isThrottled(time.millis())) {
       return false;
     }
     if (!feed.isValidCursor(ChangeFeedCursor.parse(before.cursor()))) {

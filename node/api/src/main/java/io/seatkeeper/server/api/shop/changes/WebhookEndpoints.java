@@ -128,7 +128,7 @@ final class WebhookEndpoints {
             types,
             Objects.requireNonNullElse(body.events(), List.of()),
             Boolean.TRUE.equals(body.paused()),
-            before == null ? UUID.randomUUID().toString() : before.record().salt(),
+            before == null ? store.newSalt() : before.record().salt(),
             before == null ? null : before.record().previous());
     Reply reply = store.hooks.store(workspace, name, before == null ? 0 : before.revision(), hook);
     if (before != null && (before.record().paused() || !before.record().url().equals(url))) {
@@ -157,7 +157,7 @@ final class WebhookEndpoints {
             before.types(),
             before.events(),
             before.paused(),
-            UUID.randomUUID().toString(),
+            store.newSalt(),
             new PreviousSecret(before.salt(), untilMillis));
     Reply reply = store.hooks.store(workspace, kept.name(), kept.revision(), rotated);
     RotatedSecret response =
@@ -178,7 +178,7 @@ final class WebhookEndpoints {
     for (Versioned<Hook> kept : store.hooks.list(test).values()) {
       Hook hook = kept.record();
       resetProgress(live, kept.name());
-      Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, hook.salt(), null);
+      Hook paused = new Hook(hook.url(), hook.types(), hook.events(), true, store.newSalt(), null);
       store.hooks.store(live, kept.name(), PaperCommand.ANY_REVISION, paused);
     }
   }
@@ -262,7 +262,7 @@ final class WebhookEndpoints {
         hook.types(),
         hook.events(),
         hook.paused(),
-        store.deriveSecret(kept.workspace(), hook).text(),
+        store.hasSecret(hook) ? store.deriveSecret(kept.workspace(), hook).text() : "",
         hook.validPreviousSecret(time.millis())
             .map(previous -> Instant.ofEpochMilli(previous.untilMillis()).toString())
             .orElse(null),

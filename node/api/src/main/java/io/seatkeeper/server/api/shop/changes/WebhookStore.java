@@ -1,9 +1,10 @@
 package io.seatkeeper.server.api.shop.changes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.replication.Shard;
+import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
@@ -11,11 +12,12 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellCall.Empty;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -23,13 +25,19 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookSecret;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +72,7 @@ public final class WebhookStore {
 
   private final TimeSource time;
   private final CellCall<Pause, Empty> pause;
-  private final Shard catalogue;
+  private final Keyring keyring;
   private final WebhookClient webhookClient;
   final DocumentStore<Hook> hooks;
   final DocumentStore<WebhookProgress> progress;
@@ -72,7 +80,7 @@ public final class WebhookStore {
   /**
    * A stored webhook.
    *
-   * @param salt makes its secret unique, even if it reuses the name of an earlier webhook
+   * @param salt the sealed, random source of its secret
    * @param previous the secret before the last rotation; null if there was none
    */
   @io.avaje.jsonb.Json
@@ -96,12 +104,12 @@ public final class WebhookStore {
   record PreviousSecret(String salt, long untilMillis) {}
 
   WebhookStore(
-      Shard catalogue,
+      Keyring keyring,
       DocumentStores stores,
       TimeSource time,
       WebhookClient webhookClient,
       Cells cells) {
-    this.catalogue = catalogue;
+    this.keyring = keyring;
     this.time = time;
     this.webhookClient = webhookClient;
     this.hooks = stores.of(WEBHOOKS);
@@ -109,19 +117,59 @@ public final class WebhookStore {
     this.pause = cells.define("pause-webhook", Pause.class, Empty.class, this::pauseUnlessChanged);
   }
 
-  /** Derived from the workspace's secret, so that no further secret has to be stored. */
+  String newSalt() {
+    return keyring.seal(UUID.randomUUID().toString());
+  }
+
+  /** False after a restore without the sealing key, until the secret is rotated. */
+  boolean hasSecret(Hook hook) {
+    return keyring.open(hook.salt()) != null;
+  }
+
+  /** The secret of a webhook that {@linkplain #hasSecret has one}. */
   WebhookSecret deriveSecret(String workspace, Hook hook) {
-    WorkspaceView view =
-        catalogue.read(ShardView::workspaces).stream()
-            .filter(each -> each.workspace().equals(workspace))
-            .findFirst()
-            .orElseThrow();
-    HoldTokenSigner signer = new HoldTokenSigner(workspace, view.tokenSecret().toArray());
-    Function<String, byte[]> derived = salt -> signer.deriveSecret("webhook " + salt);
-    byte[] current = derived.apply(hook.salt());
+    SecretKeySpec key = Hmac.key(keyring.of(workspace).salt());
+    Function<String, byte[]> derived = salt -> Hmac.sign(key, ("webhook " + salt).getBytes(UTF_8));
+    String salt = keyring.open(hook.salt());
+    if (salt == null) {
+      throw Problem.of(
+              ProblemCode.VALUE_INVALID,
+              "The webhook's secret was lost in a restore without the sealing key. Rotate it.")
+          .toException();
+    }
     return hook.validPreviousSecret(time.millis())
-        .map(previous -> new WebhookSecret(current, derived.apply(previous.salt)))
-        .orElseGet(() -> new WebhookSecret(current));
+        .map(previous -> keyring.open(previous.salt))
+        .map(previous -> new WebhookSecret(derived.apply(salt), derived.apply(previous)))
+        .orElseGet(() -> new WebhookSecret(derived.apply(salt)));
+  }
+
+  /** Each webhook's stored source of its secret, by name. */
+  public static Map<String, String> storedSecrets(ShardView catalogue, String workspace) {
+    Map<String, String> secrets = new TreeMap<>();
+    for (StoredDocument each :
+        catalogue.indexes().residentDocuments(workspace, WEBHOOKS.prefix())) {
+      secrets.put(
+          WEBHOOKS.stripPrefix(each.name()),
+          Json.lenientType(Hook.class).fromJson(each.bytes().toArray()).salt());
+    }
+    return secrets;
+  }
+
+  /** Seals what was stored under an earlier feature version. */
+  void resealAll() throws InterruptedException {
+    for (Versioned<Hook> each : hooks.list()) {
+      hooks.replace(
+          each.workspace(),
+          each.name(),
+          hook ->
+              new Hook(
+                  hook.url,
+                  hook.types,
+                  hook.events,
+                  hook.paused,
+                  keyring.reseal(hook.salt),
+                  hook.previous));
+    }
   }
 
   /** Pauses a webhook, unless somebody has changed it since it was read. */

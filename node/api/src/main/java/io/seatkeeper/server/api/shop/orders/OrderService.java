@@ -28,6 +28,7 @@ import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -51,6 +52,7 @@ public final class OrderService {
   private final EventArchive archive;
   private final CommandDispatcher dispatcher;
 
+  private final Keyring keyring;
   private final OrderHooks hooks = new OrderHooks();
   private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
 
@@ -58,7 +60,9 @@ public final class OrderService {
       ShardRouter shards,
       EventDirectory events,
       EventArchive archive,
-      CommandDispatcher dispatcher) {
+      CommandDispatcher dispatcher,
+      Keyring keyring) {
+    this.keyring = keyring;
     this.shards = shards;
     this.events = events;
     this.archive = archive;
@@ -144,6 +148,10 @@ public final class OrderService {
   /** Resolves the event that a request's path names, which may be deleted. */
   public EventMetadata findEvent(Exchange exchange, String reference) {
     return findEvent(WorkspaceScope.of(exchange), exchange.param("event"), reference);
+  }
+
+  public Keyring keyring() {
+    return keyring;
   }
 
   public OrderKeys keysOf(EventMetadata event) {

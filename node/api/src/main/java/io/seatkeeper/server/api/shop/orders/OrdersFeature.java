@@ -33,7 +33,11 @@ public final class OrdersFeature extends ApiFeature {
       HoldTokenIssuer tokens) {
     orders =
         new OrderService(
-            context.shards(), context.events(), context.archive(), context.dispatcher());
+            context.shards(),
+            context.events(),
+            context.archive(),
+            context.dispatcher(),
+            context.keyring());
     paymentOrders =
         new PaymentOrderAdapter(orders, context.restores(), context.homes(), codeValidator);
     ProviderPollTrigger trigger =

@@ -46,7 +46,7 @@ import io.seatkeeper.server.api.shop.resale.WaitingContacts.Contact;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
-import io.seatkeeper.server.api.shop.tickets.TicketService;
+import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.problem.Problems;
@@ -372,7 +372,7 @@ final class WaitingListService {
         withToken
             ? leases
                 .reissue(
-                    TicketService.holdTokenSigner(event.shard(), event.workspace()),
+                    new HoldTokenSigner(event.workspace(), orders.keyring().of(event.workspace())),
                     token.token(),
                     left,
                     "")

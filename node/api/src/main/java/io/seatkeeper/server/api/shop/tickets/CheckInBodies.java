@@ -8,6 +8,7 @@ import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -74,8 +75,9 @@ public final class CheckInBodies {
       String entrance,
       @ApiDoc("When the scanner token expires.") String until,
       @ApiDoc("The node's clock, in Unix milliseconds.") long now,
-      @ApiDoc("The public key that verifies tickets: ECDSA on P-256, SPKI in base64.")
+      @ApiDoc("The public key that verifies new tickets: ECDSA on P-256, SPKI in base64.")
           String ticketKey,
+      @ApiDoc("All keys whose tickets are valid.") List<TicketBodies.VerificationKey> ticketKeys,
       List<DoorEvent> events) {}
 
   /** An event that a scanner token covers. */
@@ -114,6 +116,7 @@ public final class CheckInBodies {
           long seconds,
       @ApiDoc("The number of people who may be admitted.") int people,
       @ApiDoc("The names of the ticket types.") List<String> ticketTypes,
+      @ApiDoc("All keys whose tickets are valid.") List<TicketBodies.VerificationKey> ticketKeys,
       @Nullable House house,
       @ApiDoc("The parts that have changed. An order's part is its number modulo 64.")
           List<PlacePart> parts,

@@ -45,12 +45,12 @@ import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.ticketing.ticket.CheckInTally;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,13 +168,14 @@ public final class CheckInEndpoints {
   private ApiResponse startCheckIn(Exchange exchange) throws InterruptedException {
     ScannerToken token = keys.verifyToken(exchange.body(OpenDoor.class).pass());
     List<DoorEvent> found = scannerEvents.list(token);
-    byte[] key = keys.ticketKey(token.workspace()).publicKey().getEncoded();
+    List<TicketBodies.VerificationKey> ticketKeys = keys.ticketKeys(token.workspace());
     OpenedDoor door =
         new OpenedDoor(
             token.entrance(),
             token.until().toString(),
             time.millis(),
-            Base64.getEncoder().encodeToString(key),
+            ticketKeys.getFirst().publicKey(),
+            ticketKeys,
             found);
     return ApiResponse.json(200, door);
   }
@@ -190,6 +191,7 @@ public final class CheckInEndpoints {
             list.seconds(),
             list.people(),
             list.ticketTypes(),
+            keys.ticketKeys(metadata.workspace()),
             hasChart ? null : venueLabels(metadata),
             list.changedParts(body.versions() == null ? List.of() : body.versions()),
             list.namesUntil() == null ? null : list.namesUntil().toString());

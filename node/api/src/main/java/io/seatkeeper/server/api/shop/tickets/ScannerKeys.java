@@ -6,17 +6,16 @@ import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.DoorSeries;
 import io.seatkeeper.server.auth.Credential;
-import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.ScannerToken;
 import io.seatkeeper.server.auth.ScannerToken.EventAccess;
 import io.seatkeeper.server.auth.ScannerTokenSigner;
-import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.auth.StaffGrants;
+import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -26,13 +25,11 @@ import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Issues each workspace's scanner tokens, and revokes them along with their API key or for a whole
@@ -73,7 +70,8 @@ public final class ScannerKeys {
   private final ScannerRevocations revocations;
   private final Shard catalogue;
   private final DocumentStore<StaffGrants> staff;
-  private final Map<String, Keys> workspaces = new ConcurrentHashMap<>();
+  private final Keyring keyring;
+  private final TicketKeys ticketKeys;
 
   /** The issue times of the latest tokens, by hash. A restore keeps this document's last state. */
   @Json
@@ -82,21 +80,14 @@ public final class ScannerKeys {
   @Json
   record Issued(String hash, long wallMillis) {}
 
-  private record Keys(ScannerTokenSigner tokenSigner, SigningKey tickets) {
-    static @Nullable Keys of(ShardView view, String workspace) {
-      WorkspaceView found = Workspaces.findOrNull(view, workspace);
-      if (found == null) {
-        return null;
-      }
-      byte[] secret = found.tokenSecret().toArray();
-      return new Keys(
-          new ScannerTokenSigner(workspace, secret),
-          SigningKey.ofTickets(new HoldTokenSigner(workspace, secret)));
-    }
-  }
-
   ScannerKeys(
-      Shard catalogue, DocumentStores stores, ScannerRevocations revocations, TimeSource time) {
+      Shard catalogue,
+      DocumentStores stores,
+      Keyring keyring,
+      ScannerRevocations revocations,
+      TimeSource time) {
+    this.keyring = keyring;
+    this.ticketKeys = new TicketKeys(keyring);
     this.catalogue = catalogue;
     this.revocations = revocations;
     this.time = time;
@@ -108,7 +99,7 @@ public final class ScannerKeys {
       Credential credential, List<String> events, String entrance, Instant until)
       throws InterruptedException {
     String workspace = credential.workspace();
-    ScannerTokenSigner signer = workspaceKeys(workspace).tokenSigner;
+    ScannerTokenSigner signer = tokenSigner(workspace);
     long maker =
         revocableKeyHashes(workspace).contains(credential.keyHash())
             ? signer.issuerFingerprint(credential.keyHash())
@@ -153,7 +144,7 @@ public final class ScannerKeys {
   ScannerToken verifyToken(String text, Duration afterEnd) throws InterruptedException {
     ScannerToken token = ScannerTokenSigner.parseUnverified(text);
     String workspace = token.workspace();
-    ScannerTokenSigner signer = workspaceKeys(workspace).tokenSigner;
+    ScannerTokenSigner signer = tokenSigner(workspace);
     signer.verify(token, time.instant().minus(afterEnd));
     boolean revoked =
         token.issuer() != 0
@@ -165,19 +156,15 @@ public final class ScannerKeys {
     return token;
   }
 
-  SigningKey ticketKey(String workspace) {
-    return workspaceKeys(workspace).tickets;
+  List<TicketBodies.VerificationKey> ticketKeys(String workspace) {
+    return ticketKeys.accepted(workspace);
   }
 
-  private Keys workspaceKeys(String workspace) {
-    Keys known = workspaces.get(workspace);
-    if (known == null) {
-      known = catalogue.read(view -> Keys.of(view, workspace));
-      if (known == null) {
-        throw ScannerTokenSigner.invalidToken();
-      }
-      workspaces.put(workspace, known);
+  private ScannerTokenSigner tokenSigner(String workspace) {
+    SigningKeys keys = keyring.find(workspace);
+    if (keys == null) {
+      throw ScannerTokenSigner.invalidToken();
     }
-    return known;
+    return new ScannerTokenSigner(workspace, keys);
   }
 }

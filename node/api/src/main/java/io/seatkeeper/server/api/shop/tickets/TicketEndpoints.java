@@ -10,7 +10,6 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -20,10 +19,10 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.PublicTicketKey;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
 import io.seatkeeper.server.ticketing.ticket.TicketPdf;
-import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
@@ -35,12 +34,10 @@ public final class TicketEndpoints {
   private static final String ALGORITHM = "ECDSA P-256 SHA-256";
 
   private final TicketService service;
-  private final ShardRouter shards;
   private final PageTexts texts;
 
-  public TicketEndpoints(TicketService service, ShardRouter shards, PageTexts texts) {
+  public TicketEndpoints(TicketService service, PageTexts texts) {
     this.service = service;
-    this.shards = shards;
     this.texts = texts;
   }
 
@@ -90,13 +87,9 @@ public final class TicketEndpoints {
   }
 
   private ApiResponse publicKey(Exchange exchange) {
-    byte[] key =
-        service
-            .signingKeyOf(shards.catalogue(), exchange.credential().workspace())
-            .publicKey()
-            .getEncoded();
-    return ApiResponse.json(
-        200, new PublicTicketKey(ALGORITHM, Base64.getEncoder().encodeToString(key)));
+    List<TicketBodies.VerificationKey> keys =
+        service.verificationKeys(exchange.credential().workspace());
+    return ApiResponse.json(200, new PublicTicketKey(ALGORITHM, keys.getFirst().publicKey(), keys));
   }
 
   private static boolean isRollPaper(Exchange exchange) {

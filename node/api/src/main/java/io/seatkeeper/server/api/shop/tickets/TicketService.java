@@ -6,15 +6,12 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
@@ -22,10 +19,8 @@ import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.tickets.TicketAccess.Holder;
 import io.seatkeeper.server.api.shop.tickets.TicketEventDetails.PlaceLabels;
-import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
-import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -33,6 +28,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketPrice;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
@@ -48,7 +44,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Generates the tickets of orders on demand. Not for event loops. */
@@ -65,7 +60,7 @@ public final class TicketService {
   private final TicketHolders holders;
   private final PersonalDataStore personalData;
   private final TicketAccess access;
-  private final Map<String, SigningKey> keys = new ConcurrentHashMap<>();
+  private final TicketKeys keys;
   private final TicketSigner signer = new TicketSigner();
 
   public TicketService(
@@ -86,6 +81,7 @@ public final class TicketService {
     this.access = access;
     this.personalData = personalData;
     this.time = time;
+    this.keys = new TicketKeys(orders.keyring());
     this.directBookings = new DirectBookings(auditLog);
   }
 
@@ -121,17 +117,8 @@ public final class TicketService {
     }
   }
 
-  public static HoldTokenSigner holdTokenSigner(Shard shard, String workspace) {
-    return new HoldTokenSigner(workspace, shard.read(view -> workspaceSecret(view, workspace)));
-  }
-
-  SigningKey signingKeyOf(Shard shard, String workspace) {
-    return keys.computeIfAbsent(
-        workspace, name -> SigningKey.ofTickets(holdTokenSigner(shard, name)));
-  }
-
-  private static byte[] workspaceSecret(ShardView view, String workspace) {
-    return Workspaces.find(view, workspace).tokenSecret().toArray();
+  List<TicketBodies.VerificationKey> verificationKeys(String workspace) {
+    return keys.accepted(workspace);
   }
 
   /**
@@ -302,7 +289,6 @@ public final class TicketService {
     private final Booking booking;
     private final String origin;
     private final boolean paths;
-    private final SigningKey signingKey;
     private final Holder holder;
     private final Map<Integer, Optional<TicketEventDetails>> events = new HashMap<>();
     private final Map<String, TicketShow> showsByEvent = new HashMap<>();
@@ -315,7 +301,6 @@ public final class TicketService {
       this.holder = holder;
       this.paths = paths;
       EventMetadata event = booking.event;
-      this.signingKey = signingKeyOf(event.shard(), event.workspace());
       this.bookedAt =
           booking.order == null
               ? directBookings.bookingTimes(event, booking.reference, booking.places)
@@ -364,10 +349,7 @@ public final class TicketService {
 
     private Ticket buildTicket(
         TicketEventDetails event, TicketPlace place, int count, boolean valid) {
-      String code =
-          valid && Secret.TICKET.isVisible()
-              ? signer.sign(barcodeOf(event, place), signingKey)
-              : null;
+      String code = valid && Secret.TICKET.isVisible() ? sign(barcodeOf(event, place)) : null;
       PlaceLabels named = event.labelsOf(place.object());
       HeldTicket held = valid && booking.order != null ? booking.held.get(count - 1) : null;
       OrderLine line = held == null ? null : held.line();
@@ -403,6 +385,11 @@ public final class TicketService {
               ? access.resaleStatus(order, event.key(), held, holder)
               : TicketAccess.voidStatus(order, place),
           TicketEventDetails.accessibilityOf(event.venue().object(place.object())));
+    }
+
+    /** The code has whole seconds, and a key that began within that second is the safer choice. */
+    private String sign(TicketCode code) {
+      return signer.sign(code, keys.keyAt(booking.event.workspace(), code.seconds() * 1000 + 999));
     }
 
     private @Nullable TicketPrice priceOf(@Nullable OrderLine line) {

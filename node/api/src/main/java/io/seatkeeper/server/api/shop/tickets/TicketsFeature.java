@@ -59,7 +59,12 @@ public final class TicketsFeature extends ApiFeature {
             context.cellNumber() == Cell.PRIMARY);
     addRoutes(
         new CheckInEndpoints(
-                new ScannerKeys(context.catalogue(), context.stores(), revocations, context.time()),
+                new ScannerKeys(
+                    context.catalogue(),
+                    context.stores(),
+                    context.keyring(),
+                    revocations,
+                    context.time()),
                 context.events(),
                 new ScannerEvents(calls, context.events(), eventDetails),
                 scans,
@@ -73,7 +78,7 @@ public final class TicketsFeature extends ApiFeature {
                 context.time(),
                 revocations)
             .routes());
-    addRoutes(new TicketEndpoints(tickets, context.shards(), texts).routes());
+    addRoutes(new TicketEndpoints(tickets, texts).routes());
     addMoveParticipant(scans);
   }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.restore;
 
+import io.seatkeeper.server.keys.SealingKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -124,7 +125,7 @@ class AddedShardRestoreTest {
 
     Path data = directory.resolve("standalone");
     ClusterRestore.restore(
-        new FullBackup(directory.resolve("full")), data, false, scene.server.time());
+        new FullBackup(directory.resolve("full")), SealingKeys.NONE, data, false, scene.server.time());
 
     try (TestServer restored = scene.server.joinedBy(TestServer.config(data))) {
       assertThat(scene.gala.on(restored).state(order)).isEqualTo("captured");

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.restore;
 
+import io.seatkeeper.server.keys.SealingKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -157,7 +158,7 @@ class BackupDamageTest {
           .hasMessageContaining("The log people is damaged");
       RestorePoint accepted = RestorePoint.find(folder, null, true);
       assertThat(
-              ClusterRestore.restore(accepted, root.resolve("accepted"), true, TimeSource.SYSTEM)
+              ClusterRestore.restore(accepted, SealingKeys.NONE, root.resolve("accepted"), true, TimeSource.SYSTEM)
                   .complete())
           .isFalse();
     }

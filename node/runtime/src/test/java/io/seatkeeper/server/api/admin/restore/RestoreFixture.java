@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.restore;
 
+import io.seatkeeper.server.http.SavedKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.replication.ClusterConfig;
@@ -89,7 +90,7 @@ final class RestoreFixture implements AutoCloseable {
     String data = "restored-" + ++restores;
     RestorePoint source = RestorePoint.find(directory.resolve("backup"), point);
     ClusterRestore.Report report =
-        ClusterRestore.restore(source, directory.resolve(data), quarantined, time);
+        ClusterRestore.restore(source, SavedKeys.of(server), directory.resolve(data), quarantined, time);
     server = server.joinedBy(config(data));
     server.awaitPersonalData();
     gala = gala.on(server);

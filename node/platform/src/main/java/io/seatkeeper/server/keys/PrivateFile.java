@@ -1,4 +1,4 @@
-package io.seatkeeper.server.auth;
+package io.seatkeeper.server.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,0 +1,60 @@
+package io.seatkeeper.server.api.shop.tickets;
+
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.keys.SigningKeys;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.VerificationKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** The key pairs that sign each workspace's tickets. Not for event loops. */
+final class TicketKeys {
+  private final Keyring keyring;
+  private final Map<SigningKeys.Version, SigningKey> keyPairs = new ConcurrentHashMap<>();
+
+  TicketKeys(Keyring keyring) {
+    this.keyring = keyring;
+  }
+
+  /**
+   * The key that was current when a ticket was issued, so that its code stays the same, and an
+   * offline scanner knows the key. If that key is ended or lost, the next one takes its place.
+   */
+  SigningKey keyAt(String workspace, long issuedMillis) {
+    List<SigningKeys.Version> versions =
+        versionsOf(workspace).filter(SigningKeys.Version::active).toList();
+    int then = 0;
+    while (then + 1 < versions.size() && versions.get(then + 1).fromMillis() <= issuedMillis) {
+      then++;
+    }
+    return keyPair(
+        SigningKeys.firstThatSigns(
+            Stream.concat(versions.stream().skip(then), versions.reversed().stream())));
+  }
+
+  /** The keys that scanners accept, the current one first. */
+  List<VerificationKey> accepted(String workspace) {
+    List<VerificationKey> current = new ArrayList<>();
+    List<VerificationKey> others = new ArrayList<>();
+    for (SigningKeys.Version version :
+        versionsOf(workspace).filter(each -> !each.ended()).toList().reversed()) {
+      String key =
+          version.ticketKey().isEmpty() ? keyPair(version).publicKeyText() : version.ticketKey();
+      boolean isCurrent = current.isEmpty() && version.active();
+      VerificationKey accepted = new VerificationKey(key, !current.isEmpty());
+      (isCurrent ? current : others).add(accepted);
+    }
+    return Stream.concat(current.stream(), others.stream()).toList();
+  }
+
+  private Stream<SigningKeys.Version> versionsOf(String workspace) {
+    return keyring.of(workspace).versions().stream().filter(SigningKeys.Version::signsTickets);
+  }
+
+  private SigningKey keyPair(SigningKeys.Version version) {
+    return keyPairs.computeIfAbsent(version, each -> SigningKey.ofTickets(each.secretBytes()));
+  }
+}

@@ -1,0 +1,168 @@
+package io.seatkeeper.server.keys;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.bouncycastle.crypto.InvalidCipherTextException;
+import org.bouncycastle.crypto.modes.GCMSIVBlockCipher;
+import org.bouncycastle.crypto.params.AEADParameters;
+import org.bouncycastle.crypto.params.KeyParameter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The keys that encrypt the secrets in the log. They are in a file of each node, and never in a
+ * log, a snapshot or a backup. Immutable.
+ *
+ * <p>The cipher is AES-GCM-SIV with a fixed nonce, so equal secrets give equal texts. A restore can
+ * thus tell without the key whether a secret was replaced.
+ */
+public final class SealingKeys {
+  public static final String FILE = "sealing.keys";
+  public static final SealingKeys NONE = new SealingKeys(Map.of());
+
+  private static final Pattern LINE = Pattern.compile("([0-9a-f]{16}) ([A-Za-z0-9+/]{43}=)");
+  private static final String HEADING =
+      "# Seatkeeper's sealing keys. Keep a copy, but never beside the backups.\n";
+  private static final int ID_BYTES = 8;
+  private static final int KEY_BYTES = 32;
+  private static final int NONCE_BYTES = 12;
+  private static final int TAG_BITS = 128;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  private final Map<String, byte[]> byId;
+
+  /** What a stored secret is worth to its owner, and to somebody who has a backup. */
+  public enum Condition {
+    /** It is sealed, or there is none. */
+    SAFE,
+    /** It is, or once was, stored unsealed. */
+    EXPOSED,
+    /** The key that seals it is missing. */
+    LOST
+  }
+
+  private SealingKeys(Map<String, byte[]> byId) {
+    this.byId = byId;
+  }
+
+  /** One new key. */
+  public static SealingKeys random() {
+    return new SealingKeys(
+        Map.of(HexFormat.of().formatHex(randomBytes(ID_BYTES)), randomBytes(KEY_BYTES)));
+  }
+
+  public static byte[] randomBytes(int count) {
+    byte[] bytes = new byte[count];
+    RANDOM.nextBytes(bytes);
+    return bytes;
+  }
+
+  /**
+   * Reads a file of keys.
+   *
+   * @throws IOException if it is missing, or has anything else than keys and comments
+   */
+  public static SealingKeys read(Path file) throws IOException {
+    try {
+      return parse(new String(Files.readAllBytes(file), UTF_8));
+    } catch (IllegalArgumentException e) {
+      throw new IOException(file + " is not a file of sealing keys: " + e.getMessage(), e);
+    }
+  }
+
+  /** Reads the text that {@link #format} returns. */
+  public static SealingKeys parse(String text) {
+    Map<String, byte[]> keys = new LinkedHashMap<>();
+    List<String> lines = text.lines().map(String::strip).toList();
+    for (int at = 0; at < lines.size(); at++) {
+      Matcher key = LINE.matcher(lines.get(at));
+      if (key.matches()) {
+        keys.put(key.group(1), Base64.getDecoder().decode(key.group(2)));
+      } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#")) {
+        throw new IllegalArgumentException("line " + (at + 1) + " is not a key.");
+      }
+    }
+    return new SealingKeys(keys);
+  }
+
+  public String format() {
+    return byId.entrySet().stream()
+        .map(key -> key.getKey() + " " + Base64.getEncoder().encodeToString(key.getValue()) + "\n")
+        .collect(Collectors.joining("", HEADING, ""));
+  }
+
+  public List<String> ids() {
+    return List.copyOf(byId.keySet());
+  }
+
+  public SealingKeys with(SealingKeys others) {
+    Map<String, byte[]> all = new LinkedHashMap<>(byId);
+    others.byId.forEach(all::putIfAbsent);
+    return new SealingKeys(all);
+  }
+
+  /** Encrypts a secret with one of these keys. */
+  SealedText seal(String id, byte[] secret, boolean wasPlain) {
+    try {
+      return new SealedText(
+          wasPlain, id, Base64.getEncoder().encodeToString(crypt(true, byId.get(id), secret)));
+    } catch (InvalidCipherTextException e) {
+      throw new IllegalStateException("only decryption can fail", e);
+    }
+  }
+
+  /** Returns a stored secret, sealed or not; null if none of these keys opens it. */
+  public @Nullable String open(String stored) {
+    SealedText sealed = SealedText.parse(stored);
+    byte[] secret = sealed == null ? stored.getBytes(UTF_8) : open(sealed);
+    return secret == null ? null : new String(secret, UTF_8);
+  }
+
+  byte @Nullable [] open(SealedText sealed) {
+    byte[] key = byId.get(sealed.key());
+    try {
+      return key == null ? null : crypt(false, key, sealed.bytes());
+    } catch (InvalidCipherTextException _) {
+      return null;
+    }
+  }
+
+  public Condition conditionOf(String stored) {
+    SealedText sealed = SealedText.parse(stored);
+    if (sealed == null) {
+      return stored.isEmpty() ? Condition.SAFE : Condition.EXPOSED;
+    }
+    if (open(sealed) == null) {
+      return Condition.LOST;
+    }
+    return sealed.wasPlain() ? Condition.EXPOSED : Condition.SAFE;
+  }
+
+  private static byte[] crypt(boolean encrypts, byte @Nullable [] key, byte[] input)
+      throws InvalidCipherTextException {
+    GCMSIVBlockCipher cipher = new GCMSIVBlockCipher();
+    cipher.init(
+        encrypts, new AEADParameters(new KeyParameter(key), TAG_BITS, new byte[NONCE_BYTES]));
+    cipher.processBytes(input, 0, input.length, null, 0);
+    byte[] output = new byte[cipher.getOutputSize(0)];
+    cipher.doFinal(output, 0);
+    return output;
+  }
+
+  /** Keeps the keys out of logs. */
+  @Override
+  public String toString() {
+    return "sealing keys " + ids();
+  }
+}

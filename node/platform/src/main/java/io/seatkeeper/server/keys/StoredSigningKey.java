@@ -1,0 +1,78 @@
+package io.seatkeeper.server.keys;
+
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * One version of a workspace's signing key, stored as the document {@code signing/ID}. These
+ * documents are never removed, and only gain facts, so the cells' sets can be merged after a
+ * restore.
+ *
+ * @param id eight random hexadecimal digits
+ * @param secret sealed
+ * @param ticketKey the public key that verifies its tickets, as SPKI in base64; empty if it leaves
+ *     the tickets to its predecessor
+ * @param fromMillis orders the versions
+ * @param active false while the nodes are still learning of it: it verifies, but does not sign
+ * @param ends the versions that nothing may accept any longer
+ */
+@io.avaje.jsonb.Json
+public record StoredSigningKey(
+    String id,
+    String secret,
+    String ticketKey,
+    long fromMillis,
+    boolean active,
+    List<String> ends) {
+  public static final DocumentKind<Bytes> KIND =
+      new DocumentKind<>(
+          "signing/",
+          Bytes.class,
+          Bytes.EMPTY,
+          new DocumentOwner.Workspace(),
+          Location.GLOBAL,
+          OnGoLive.SKIP_KEYS,
+          OnRestore.KEEP_LATEST,
+          Archiving.NEVER,
+          QuotaClass.ESSENTIAL);
+
+  /** A workspace's versions, the oldest first. */
+  public static List<StoredSigningKey> listOf(ShardView catalogue, String workspace) {
+    return catalogue.indexes().residentDocuments(workspace, KIND.prefix()).stream()
+        .map(each -> parse(each.bytes().toArray()))
+        .sorted(
+            Comparator.comparingLong(StoredSigningKey::fromMillis)
+                .thenComparing(StoredSigningKey::id))
+        .toList();
+  }
+
+  public static StoredSigningKey parse(byte[] document) {
+    return Json.lenientType(StoredSigningKey.class).fromJson(document);
+  }
+
+  public StoredSigningKey activated() {
+    return new StoredSigningKey(id, secret, ticketKey, fromMillis, true, ends);
+  }
+
+  public StoredSigningKey ending(List<String> versions) {
+    return new StoredSigningKey(id, secret, ticketKey, fromMillis, active, versions);
+  }
+
+  public StorePaper storeCommand(String workspace) {
+    byte[] json = Json.type(StoredSigningKey.class).toJsonBytes(this);
+    return new StorePaper(
+        workspace, KIND.prefix() + id, PaperCommand.ANY_REVISION, Bytes.copyOf(json));
+  }
+}
