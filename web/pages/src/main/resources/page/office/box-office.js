@@ -16,6 +16,7 @@ import './office-password.js';
 import './office-payments.js';
 import './office-refunds.js';
 import './office-restore.js';
+import './office-signing-keys.js';
 import './office-search.js';
 import './office-shift.js';
 import './office-sidebar.js';
@@ -275,7 +276,8 @@ export class BoxOffice extends OfficePart {
     const { role } = this.session;
     const { view } = this.place;
     return role === 'door' || view === 'house' ? nothing
-      : html`<office-restore .desk=${this.desk} .open=${view === 'restore'} .owner=${role === 'owner'}></office-restore>`;
+      : html`<office-restore .desk=${this.desk} .open=${view === 'restore'} .owner=${role === 'owner'}></office-restore>
+        ${role === 'owner' && view !== 'keys' ? html`<office-signing-keys .desk=${this.desk}></office-signing-keys>` : nothing}`;
   }
 
   renderView() {

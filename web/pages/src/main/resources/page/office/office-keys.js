@@ -1,6 +1,7 @@
 import { css, html, nothing } from 'lit';
 import { WishOnce } from './office-desk.js';
 import { OfficePart, pill } from './office-part.js';
+import './office-signing-keys.js';
 import { office } from './office-style.js';
 import { when } from './office-words.js';
 import { textsOf } from './texts.js';
@@ -118,6 +119,7 @@ export class OfficeKeys extends OfficePart {
       ${this.replaced ? this.renderReplacing() : html`<section class="card stack">
         ${this.added ? html`<h2>${text('keys.new')}</h2>${this.renderAdded()}`
           : html`<h2>${text('keys.add')}</h2>${this.renderForm()}`}</section>`}
+      <office-signing-keys open .desk=${this.desk}></office-signing-keys>
       <dialog aria-labelledby="revoking">${this.leaving ? this.renderRevoking(this.leaving) : nothing}</dialog></div>`;
   }
 

@@ -24,7 +24,7 @@ public final class KeyAudit {
 
   private enum Kind {
     SIGNING_KEY(
-        "the original signing key",
+        "the original signing key, as do later ones",
         "Run 'seatkeeper admin keys --rotate --end-old', which sends buyers new tickets."),
     API_KEY("the API key %s", "Add a new key, switch to it, and revoke this one."),
     STRIPE("the Stripe key", "Enter one from Stripe's Dashboard in the box office."),

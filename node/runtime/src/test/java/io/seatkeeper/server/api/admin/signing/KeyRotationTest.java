@@ -1,0 +1,98 @@
+package io.seatkeeper.server.api.admin.signing;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Rotating the signing key, on one node and on two. */
+@Tag("integration")
+class KeyRotationTest {
+  @TempDir private Path folder;
+
+  static void rotate(TestServer node, boolean endOld) {
+    succeeded(node.post("/v1/signing-keys", JsonObject.of("endOld", endOld).encode()));
+  }
+
+  @Test
+  void shouldKeepWhatWasIssuedAndSignWithTheNewKey() {
+    try (TestServer node = TestServer.start(folder)) {
+      TestShop gala = TestShop.open(node, "gala");
+      Credentials before = Credentials.issuedBy(gala, "Stalls-A-1");
+      Object oldKey = node.get("/v1/ticket-key").json("publicKey");
+
+      rotate(node, false);
+
+      Credentials after = Credentials.issuedBy(gala, "Stalls-A-2");
+      assertThat(before.acceptedBy(gala)).isEqualTo(Credentials.ALL);
+      assertThat(after.acceptedBy(gala)).isEqualTo(Credentials.ALL);
+      assertThat(TicketCode.verify(after.ticket(), Credentials.publicKey((String) oldKey))).isNull();
+      assertThat(Credentials.ticketOf(gala, before.order())).isEqualTo(before.ticket());
+      assertThat(gala.getAsShop(before.order()).json("key")).isEqualTo(before.order().key());
+      assertThat(node.get("/v1/ticket-key").list("keys").getLast())
+          .isEqualTo(Map.of("publicKey", oldKey, "retired", true));
+    }
+  }
+
+  @Test
+  void shouldRejectEverythingOfTheOldKeysOnceTheyAreEnded() {
+    try (TestServer node = TestServer.start(folder)) {
+      TestShop gala = TestShop.open(node, "gala");
+      Credentials first = Credentials.issuedBy(gala, "Stalls-A-1");
+      rotate(node, false);
+      Credentials second = Credentials.issuedBy(gala, "Stalls-A-2");
+
+      rotate(node, true);
+
+      assertThat(first.acceptedBy(gala)).isEmpty();
+      assertThat(second.acceptedBy(gala)).isEmpty();
+      assertThat(Credentials.scans(node, Credentials.ticketOf(gala, first.order()))).isTrue();
+    }
+  }
+
+  @Test
+  void shouldSellOnIfTheSealingKeysAreDeleted() throws IOException {
+    TestServer node = TestServer.start(folder);
+    TestShop gala = TestShop.open(node, "gala");
+    Credentials before = Credentials.issuedBy(gala, "Stalls-A-1");
+    node.close();
+    Files.delete(folder.resolve(SealingKeys.FILE));
+
+    try (TestServer again = node.joinedBy(TestServer.config(folder))) {
+      assertThat(before.acceptedBy(gala.on(again))).containsExactly("order link", "ticket");
+      assertThat(Credentials.issuedBy(gala.on(again), "Stalls-A-2").acceptedBy(gala.on(again)))
+          .isEqualTo(Credentials.ALL);
+    }
+  }
+
+  @Test
+  void shouldGiveEveryNodeTheSealingKeysBeforeItNeedsThem() throws IOException {
+    String seed = "127.0.0.1:" + FreePort.any();
+    NodeConfig one = member("n1", seed, seed);
+    NodeConfig other = member("n2", "127.0.0.1:" + FreePort.any(), seed);
+    try (ClusterSetup setup = new ClusterSetup(one)) {
+      setup.init(1);
+    }
+    try (TestServer first = TestServer.start(TestServer.config(one.dataDirectory()).withNode(one))) {
+      TestShop gala = TestShop.open(first, "gala");
+      Credentials early = Credentials.issuedBy(gala, "Stalls-A-1");
+      try (ClusterSetup setup = new ClusterSetup(other)) {
+        setup.join();
+      }
+      try (TestServer second = first.joinedBy(TestServer.config(other.dataDirectory()).withNode(other))) {
+        assertThat(early.acceptedBy(gala.on(second))).isEqualTo(Credentials.ALL);
+
+        rotate(second, true);
+
+        assertThat(Credentials.issuedBy(gala.on(second), "Stalls-A-2").acceptedBy(gala))
+            .isEqualTo(Credentials.ALL);
+        assertThat(SavedKeys.of(first).ids()).hasSize(2).hasSameElementsAs(SavedKeys.of(second).ids());
+      }
+    }
+  }
+
+  private NodeConfig member(String name, String address, String seed) {
+    return TestServer.stableMember(folder.resolve(name), ClusterConfig.of(name, address, List.of(seed)));
+  }
+}
