@@ -16,14 +16,27 @@ const page = document.querySelector('[event]');
 /** @param {string} attribute */
 const named = (attribute) => encodeURIComponent(page?.getAttribute(attribute) ?? '');
 
-/** Without what the payment provider appends after a redirect, which the API rejects. */
-const [query] = location.search.split('&payment_');
+/** The key of an order or a ticket. Earlier links have it in the query, which every reload would send. */
+function takeKey() {
+  const link = new URL(location.href);
+  const early = link.searchParams.get('key');
+  if (early !== null) {
+    link.searchParams.delete('key');
+    link.hash = [`key=${encodeURIComponent(early)}`, link.hash.slice(1)].filter(Boolean).join('&');
+    history.replaceState(history.state, '', link);
+  }
+  // A browser does not load a link that differs only in its fragment, as a reissued one does.
+  addEventListener('hashchange', () => location.reload());
+  return new URLSearchParams(link.hash.slice(1)).get('key');
+}
+
+const key = location.pathname.startsWith('/o/') ? takeKey() : null;
 
 /** What each page reads first, below its event's path; early-answers.js hands it out. @type {Record<string, string[]>} */
 const FIRST = {
   'seat-page': ['/chart', '/overview'],
   'waiting-line': ['/line'],
-  'order-page': [`/orders/${named('order')}${query}`, `/orders/${named('order')}/tickets?after=0&${query.slice(1)}`, '/overview'],
+  'order-page': [...(key ? [`/orders/${named('order')}`, `/orders/${named('order')}/tickets?after=0`] : []), '/overview'],
 };
 
 /** @param {string} address */
@@ -31,7 +44,9 @@ function ask(address) {
   // The time is for the answer's beginning only: a large house takes longer on a slow network.
   const late = new AbortController();
   const timer = setTimeout(() => late.abort(), TRY_MILLIS);
-  return fetch(address, { signal: late.signal }).then((response) => ({ response, at: performance.now() }), () => null)
+  /** @type {Record<string, string>} */
+  const headers = key && address.includes('/orders/') ? { 'seatkeeper-order-key': encodeURIComponent(key) } : {};
+  return fetch(address, { headers, signal: late.signal }).then((response) => ({ response, at: performance.now() }), () => null)
     .finally(() => clearTimeout(timer));
 }
 

@@ -1,13 +1,16 @@
 // @ts-check
+import { withKey } from './link-key.js';
+
 /**
  * Sends a request that the visitor repeats by hand if it fails.
  * @param {string} method
  * @param {string} path
  * @param {object} [body]
+ * @param {string} [key] of the link that authorises it
  * @returns {Promise<{answer: any, code: string}>} `code` is empty on success, and `UNREACHABLE` if the outcome is unknown
  */
-export async function request(method, path, body) {
-  const sent = body ? { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) } : {};
+export async function request(method, path, body, key = '') {
+  const sent = body ? { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) } : withKey(key);
   const response = await fetch(path, { method, ...sent }).catch(() => null);
   const answer = await response?.json().catch(() => null);
   if (response?.ok) {

@@ -5,7 +5,8 @@ import { sha256 } from './sha256.js';
 /**
  * @typedef {{part: number, version: string, orders: number[], objects: number[], people: number[], ticketTypes: number[], names?: string[],
  *   ordinals?: number[] | null, former?: Former[] | null, barcodes?: Barcode[] | null, holders?: number[],
- *   resold?: {order: number, object: number, ordinal: number}[]}} Part `ordinals`: the first ticket's of each line, where some are missing in between
+ *   resold?: {order: number, object: number, ordinal: number}[], reissued?: {order: number, seconds: number}[]}}
+ *   Part `ordinals`: the first ticket's of each line, where some are missing in between
  * @typedef {{hash: string, order: number, object: number, ordinal: number}} Barcode a ticket under its code from another system
  * @typedef {{chartVersion: number, labels: string[], rows?: string[], section: number[], sections: {name: string, entrance: string}[]}} House
  *
@@ -107,6 +108,11 @@ export class DoorPlaces {
   /** @param {{object: number, ordinal: number, order: number}} ticket */
   isResold({ object, ordinal, order }) {
     return (this.parts[order % PARTS]?.resold ?? []).some((each) => each.order === order && each.object === object && each.ordinal === ordinal);
+  }
+
+  /** Whether a code is older than its order's last reissue. @param {{order: number, seconds: number}} code */
+  predatesReissue({ order, seconds }) {
+    return (this.parts[order % PARTS]?.reissued ?? []).some((each) => each.order === order && seconds < each.seconds);
   }
 
   /** Whether the buyer has transferred a place to somebody else. @param {Place} place */

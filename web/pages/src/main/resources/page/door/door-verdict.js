@@ -4,7 +4,7 @@
  * What is said of a ticket: whether its owner may pass, and why not.
  *
  * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'otherTicket' | 'cancelled' | 'resold' | 'moved' | 'transferred'
- *   | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
+ *   | 'reissued' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
  * @typedef {{
  *   good: boolean, reason: Reason, event: import('./door-event.js').DoorEvent | null, ticket: import('./door-scans.js').Ticket | null,
  *   label: string, type: string, name: string, isNew: boolean,
@@ -36,8 +36,13 @@ export function verdictOn(text, code, event, entrance, goingOut) {
   }
   const { places } = event;
   const former = places.find(code) ? undefined : places.formerly(code);
+  // A reissue affects neither transferred tickets nor barcodes from another system, which have no time.
+  const isWithdrawn = code.seconds > 0 && places.predatesReissue(code);
+  if (isWithdrawn && (former?.reusedSeconds || places.find(code)?.holder === 0)) {
+    return { ...verdict, reason: 'reissued', label: places.labelOf(code.object) };
+  }
   if (former?.reusedSeconds) {
-    const now = { ...code, object: Number(former.toObject), ordinal: Number(former.toOrdinal), seconds: places.seconds };
+    const now = { ...code, object: Number(former.toObject), ordinal: Number(former.toOrdinal), seconds: Math.max(code.seconds && places.seconds, code.seconds) };
     return verdictOn(text, now, event, entrance, goingOut);
   }
   const place = places.find(code);

@@ -52,6 +52,8 @@ export function reasonWords({ reason, entry, entrance, place, isNew }) {
       return place ? text('moved', { place }) : text('movedDate');
     case 'transferred':
       return text('transferred');
+    case 'reissued':
+      return text('reissued');
     case 'resold':
       return text('resold');
     case 'cancelled':

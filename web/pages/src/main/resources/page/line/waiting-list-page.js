@@ -83,7 +83,7 @@ export class WaitingListPage extends LitElement {
 
   async load() {
     const { link } = this;
-    const [list, entry, about] = await Promise.all([request('GET', this.path), link && request('GET', `${link.path}?key=${link.key}`),
+    const [list, entry, about] = await Promise.all([request('GET', this.path), link && request('GET', link.path, undefined, link.key),
       this.about ? null : request('GET', `/v1/events/${encodeURIComponent(this.event)}/show`)]);
     this.about ??= about?.answer;
     this.list = list.answer ?? this.list;
@@ -99,7 +99,7 @@ export class WaitingListPage extends LitElement {
    */
   async send(method, path, body) {
     this.busy = true;
-    const result = await request(method, path, body);
+    const result = await request(method, path, body, this.link?.key);
     Object.assign(this, { busy: false, failure: result.code });
     return result;
   }
@@ -122,7 +122,7 @@ export class WaitingListPage extends LitElement {
   }
 
   async leave() {
-    const { code } = await this.send('DELETE', `${this.link?.path}?key=${this.link?.key}`);
+    const { code } = await this.send('DELETE', `${this.link?.path}`);
     if (!code) {
       await this.load();
     }

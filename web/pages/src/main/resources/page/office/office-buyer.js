@@ -47,7 +47,7 @@ export class OfficeBuyer extends OfficePart {
     return this.attempt(async () => {
       this.buyer = await this.desk.put(eventPath(this.order.event, 'orders', this.order.order, 'buyer'), { ...typed, ...(language ? { language } : {}) });
       this.edit(false);
-      this.report(text('buyerSaved'));
+      this.report('key' in this.buyer ? text('buyerReissued') : text('buyerSaved'));
     });
   }
 

@@ -1,6 +1,7 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { actionMenu, menuStyle } from './action-menu.js';
+import { receiptLink } from './link-key.js';
 import { renderUnknown } from './office-booking.js';
 import './office-buyer.js';
 import './office-correction.js';
@@ -212,7 +213,7 @@ export class OfficeOrder extends OfficePart {
         ${this.deleted ? nothing : printTickets(this.path('tickets'), order.lines, 'button small')}` : nothing}
       ${order.key ? actionMenu('order-menu', text('actions'), html`
         <a href=${order.link} target="_blank" rel="noopener">${text('buyersPage')}</a>
-        ${order.payment ? html`<a id="receipt" href=${order.link.replace('?', '/receipt?')} target="_blank" rel="noopener">${text('receipt')}</a>` : nothing}
+        ${order.payment ? html`<a id="receipt" href=${receiptLink(order.link)} target="_blank" rel="noopener">${text('receipt')}</a>` : nothing}
         ${cancellable || erasable ? html`<hr>` : nothing}
         ${cancellable ? html`<button class="danger" id="cancel" ?disabled=${this.busy || !this.refund.status} @click=${() => this.openDialog('#cancellation')}>${text('cancel')}…</button>` : nothing}
         ${erasable ? html`<button class="danger" id="forget" ?disabled=${this.busy} @click=${() => this.openDialog('#erasure')}>${text('buyerForget')}…</button>` : nothing}`) : nothing}</div>`;

@@ -1,5 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
+import { receiptLink } from './link-key.js';
 import './seatkeeper-map.js';
 import { AREA } from './map-chart.js';
 import { OfficeChoice } from './office-choice.js';
@@ -211,7 +212,7 @@ export class TillSale extends OfficePart {
     return html`${sold ? html`<div class="notice good" id="sold"><b>${text('till.sold')} <code>${sold.order}</code></b><span>${linesName(sold.lines)}</span>
         ${this.given > 0 ? html`<span>${text('till.change')} <b id="given">${money(this.given, sold.currency, sold.currencyDigits)}</b></span>` : nothing}
         <div class="line">${printTickets(eventPath(this.event, 'orders', sold.order, 'tickets'), sold.lines, 'button go')}
-          ${sold.total > 0 ? html`<a id="receipt" href=${sold.link.replace('?', '/receipt?')} target="_blank" rel="noopener">${text('till.receipt')}</a>` : nothing}
+          ${sold.total > 0 ? html`<a id="receipt" href=${receiptLink(sold.link)} target="_blank" rel="noopener">${text('till.receipt')}</a>` : nothing}
           <a id="order-page" href=${sold.link} target="_blank" rel="noopener">${text('till.orderPage')}</a></div></div>` : nothing}
       <form class="stack tight" @submit=${this.best}><div class="pair">
           <label>${text('till.count')} <input id="count" type="number" required min="1" max=${MOST_BEST} value="2"></label>

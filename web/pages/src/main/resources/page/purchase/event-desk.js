@@ -1,4 +1,6 @@
 // @ts-check
+import { withKey } from './link-key.js';
+import { pathOf } from './order-document.js';
 import { Desk, Refusal, insist } from './shop-desk.js';
 
 const KEY_REUSED = 'REQUEST_KEY_REUSED';
@@ -77,6 +79,20 @@ export class EventDesk {
    */
   read(path, tries = Infinity, options = {}) {
     return this.desk.read(this.base + path, tries, { ...options, signal: this.signal });
+  }
+
+  /** Reads an order; throws the refusal. @param {{order: string, key: string}} name */
+  askForOrder(name) {
+    return this.desk.ask('GET', this.base + pathOf(name), this.key, undefined, undefined, name.key);
+  }
+
+  /**
+   * Reads an order, or a part of it, with its key; null as for {@link read}.
+   * @param {{order: string, key: string}} name
+   * @param {string} part below the order's path
+   */
+  readOrder(name, part = '', tries = 1) {
+    return this.read(pathOf(name) + part, tries, withKey(name.key));
   }
 
   /**

@@ -7,7 +7,7 @@
  *   categoryName: string, ticketType: string, ticketTypeName: string, price: number, fee: number,
  * }} Line
  * @typedef {{
- *   order: string, key: string, link: string, state: string, event: string, eventName: string, remainingMillis: number,
+ *   order: string, key: string, link: string, returnToken?: string, state: string, event: string, eventName: string, remainingMillis: number,
  *   lines: Line[], orderFee: number, total: number, currency: string, currencyDigits: number, saved?: number, code?: string,
  *   awaited?: object, corrected?: object, approval?: string, paymentLine?: import('./pay-line.js').PaymentLine,
  *   paymentMethod?: {method: string, name: string, late: boolean},
@@ -22,9 +22,4 @@ export function isPaid({ state }) {
 /** An order's path below the event's. @param {{order: string}} name */
 export function pathOf({ order }) {
   return `/orders/${encodeURIComponent(order)}`;
-}
-
-/** The same with what shows it to anybody. @param {{order: string, key: string}} name */
-export function pathWithKey(name) {
-  return `${pathOf(name)}?key=${encodeURIComponent(name.key)}`;
 }

@@ -1,5 +1,5 @@
 // @ts-check
-import { pathOf, pathWithKey } from './order-document.js';
+import { pathOf } from './order-document.js';
 import { pause } from './patience.js';
 import { askAgainMillis } from './pay-line.js';
 import { Refusal } from './shop-desk.js';
@@ -27,7 +27,7 @@ export async function payUntilAnswered(desk, asked, means, till) {
   const pay = () => desk.ask('POST', `${desk.base}${pathOf(asked)}/payment`, body);
   const lookAfter = (/** @type {string} */ code, /** @type {unknown} */ error) => {
     if (error instanceof Refusal && error.code === code) {
-      return desk.ask('GET', desk.base + pathWithKey(asked));
+      return desk.askForOrder(asked);
     }
     throw error;
   };

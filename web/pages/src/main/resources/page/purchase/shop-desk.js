@@ -1,5 +1,6 @@
 // @ts-check
 import { fetchEarly } from './early-answers.js';
+import { withKey } from './link-key.js';
 import { OwnWrites } from './own-writes.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
 
@@ -64,11 +65,12 @@ export class Desk {
    * @param {string} key
    * @param {unknown} [body]
    * @param {string} idempotencyKey
+   * @param {string} orderKey
    * @returns {Promise<any>} the answer's document; null where it has none
    */
-  async ask(method, path, key, body, idempotencyKey = randomKey()) {
+  async ask(method, path, key, body, idempotencyKey = randomKey(), orderKey = '') {
     /** @type {Record<string, string>} */
-    const headers = { authorization: `Bearer ${key}` };
+    const headers = { authorization: `Bearer ${key}`, ...withKey(orderKey).headers };
     if (body !== undefined) {
       headers['content-type'] = 'application/json';
       headers['idempotency-key'] = idempotencyKey;

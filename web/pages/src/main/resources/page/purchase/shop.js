@@ -7,7 +7,7 @@ import { Lease } from './lease.js';
 import { linkSource } from './link-source.js';
 import { bestFirst } from './map-neighbours.js';
 import { namesOf } from './map-words.js';
-import { isPaid, pathWithKey } from './order-document.js';
+import { isPaid } from './order-document.js';
 import { PriceWatch } from './price-watch.js';
 import { STATES, stateOf } from './purchase-states.js';
 import { SaleClock } from './sale-clock.js';
@@ -344,7 +344,7 @@ export class Shop extends EventTarget {
       await this.lease.recall();
       if (order.paymentMethod) {
         // The redirect has discarded what the buyer typed.
-        this.person ??= await this.desk.read(pathWithKey(order).replace('?', '/buyer?'), 1) ?? undefined;
+        this.person ??= await this.desk.readOrder(order, '/buyer') ?? undefined;
         this.say(text('paymentNotCompleted'), 'warn');
       } else {
         this.declined = this.held.size > 0;

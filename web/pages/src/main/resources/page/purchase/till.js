@@ -1,6 +1,6 @@
 // @ts-check
 import { BOUGHT_MILLIS } from './kept-basket.js';
-import { isPaid, pathOf, pathWithKey } from './order-document.js';
+import { isPaid, pathOf } from './order-document.js';
 import { pause } from './patience.js';
 import { requireTime } from './pay-line.js';
 import { payUntilAnswered } from './payment.js';
@@ -166,7 +166,7 @@ export class Till {
         const token = cards.token();
         // Its failure does not matter if the order has ended.
         token.catch(() => {});
-        const known = (await this.desk.read(pathWithKey(order), 1)) ?? order;
+        const known = (await this.desk.readOrder(order)) ?? order;
         if (known.state !== 'open') {
           await this.became(known);
           return;
@@ -243,7 +243,7 @@ export class Till {
       const { order, clock: { remainingMillis } } = this;
       const watched = remainingMillis > NEAR_END_MILLIS && !order.paymentLine && this.isStillHeld();
       const calm = !this.asked && remainingMillis > 0 && look % (watched ? WATCHED_LOOKS : CALM_LOOKS) > 0;
-      const known = calm || (this.paying && remainingMillis >= SOON_MILLIS) ? null : await this.desk.read(pathWithKey(order), 1);
+      const known = calm || (this.paying && remainingMillis >= SOON_MILLIS) ? null : await this.desk.readOrder(order);
       if (known && this.order === order) {
         await this.found(known);
       }
@@ -296,7 +296,7 @@ export class Till {
 
   /** @param {Name} order @returns {Promise<Order>} */
   look(order) {
-    return this.desk.ask('GET', this.desk.base + pathWithKey(order));
+    return this.desk.askForOrder(order);
   }
 
   // ---- over a reload ----

@@ -5,7 +5,7 @@ import { Refusal } from './shop-desk.js';
 import { textsOf } from './texts.js';
 
 /**
- * @typedef {{order: string, total: number, currency: string, link?: string}} Payable
+ * @typedef {{order: string, total: number, currency: string, link?: string, returnToken?: string}} Payable
  * @typedef {{submit(): Promise<{error?: {message?: string}}>, create(kind: 'payment'): {mount(place: Element): void, on(type: string, listener: () => void): void}}} Elements
  * @typedef {{
  *   elements(options: object): Elements,
@@ -77,7 +77,7 @@ export class CardForm {
    * @param {import('./way-choice.js').Offered[] | null} ways
    */
   async show(payable, ways = null) {
-    const { order, total, currency, link = '' } = payable;
+    const { order, total, currency, link = '', returnToken = '' } = payable;
     const methods = (this.cardsOnly ? [] : ways ?? []).flatMap((way) => methodsFor(way, total)).map(({ method }) => method);
     const shown = [order, ...methods].join();
     if (this.shown === shown) {
@@ -86,7 +86,8 @@ export class CardForm {
     this.shown = shown;
     this.elements = null;
     this.methods = methods.length > 0 ? methods : undefined;
-    this.orderPage = link;
+    // The provider must not get the order's key.
+    this.orderPage = `${link.split(/[?#]/)[0]}?${new URLSearchParams({ return: returnToken })}`;
     this.page.querySelector(':scope > [slot="card"]')?.remove();
     const stripe = await this.load();
     if (this.shown !== shown) {

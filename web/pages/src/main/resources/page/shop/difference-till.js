@@ -1,6 +1,7 @@
 // @ts-check
 import { html, nothing } from 'lit';
 import { CardForm } from './card-form.js';
+import { hideKey, pageKey } from './link-key.js';
 import { renderCard } from './page-payment.js';
 import { pause } from './patience.js';
 import { money } from './price-list.js';
@@ -40,8 +41,9 @@ export class DifferenceTill {
    * @param {Order} order
    */
   show({ order, currency, corrected }) {
-    if (corrected && corrected.owed > 0) {
-      this.cards?.show({ order: `${order} ${corrected.owed}`, total: corrected.owed, currency })
+    if (this.cards && corrected && corrected.owed > 0) {
+      hideKey();
+      this.cards.show({ order: `${order} ${corrected.owed}`, total: corrected.owed, currency })
         .catch((error) => this.say(error.message));
     }
   }
@@ -62,7 +64,7 @@ export class DifferenceTill {
     try {
       const number = this.cards ? await this.cards.token() : typed.replaceAll(' ', '');
       const path = `/v1/events/${encodeURIComponent(order.event)}/orders/${encodeURIComponent(order.order)}/payment`;
-      const body = { key: new URLSearchParams(location.search).get('key'), card: { number } };
+      const body = { key: pageKey(), card: { number } };
       let now = /** @type {Order} */ (await this.desk.ask('POST', path, this.key, body));
       while (now.corrected && now.corrected.owed > 0) {
         await (now.approval && this.cards ? this.cards.approve(now.approval) : pause(ASK_AGAIN_MILLIS));

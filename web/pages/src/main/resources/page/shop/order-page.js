@@ -6,6 +6,7 @@ import { KeptBasket } from './kept-basket.js';
 import './language-choice.js';
 import { dropBankWords } from './later-cards.js';
 import './legal-links.js';
+import { pageKey, receiptLink, withKey } from './link-key.js';
 import './reservation-cancel.js';
 import './mail-confirmation.js';
 import './pay-instructions.js';
@@ -84,13 +85,20 @@ export class OrderPage extends LitElement {
     const { token, till } = new KeptBasket(location.origin, this.event).read(true);
     /** Banking apps may return to another browser, whose event page knows nothing of the purchase. */
     this.hasBasket = Boolean(token || till?.order);
+    /** Stands for the key in a return URL, and shows only the payment's result. */
+    this.returnToken = new URLSearchParams(location.search).get('return');
+    const own = [till?.order, ...(till?.paid ?? [])].find((name) => name?.order === this.order);
+    if (this.returnToken !== null && own) {
+      history.replaceState(history.state, '', `${location.pathname}#key=${own.key}`);
+    }
+    this.resultOnly = !pageKey() && (this.returned || this.returnToken !== null);
     // A live sale without a card form has only test cards to offer.
     this.till = this.key && (this.cardScript || this.key.startsWith('pk_test_')) ? new DifferenceTill(this, this.key, this.cardKey, this.cardScript) : null;
     prefetch(`/v1/events/${encodeURIComponent(this.event)}`, { sale: '/sale', show: '/show', taxes: '/taxes' }, fetchForOffline);
     this.look();
     this.learnTimeZone();
     this.learnAbout();
-    if (this.returned && this.mails) {
+    if (this.returned && this.mails && !this.resultOnly) {
       this.learnAddress();
     }
     this.clock = setInterval(() => this.requestUpdate(), 1000);
@@ -108,7 +116,8 @@ export class OrderPage extends LitElement {
 
   /** Asks how the order stands; again as long as it may change, or there was no answer. */
   async look() {
-    const response = await fetchForOffline(this.path + location.search).catch(() => null);
+    const asked = this.resultOnly ? fetch(`${this.path}/result`, withKey(this.returnToken)) : fetchForOffline(this.path, pageKey());
+    const response = await asked.catch(() => null);
     const document = await response?.json().catch(() => null);
     let again = 0;
     if (response?.ok && document) {
@@ -124,7 +133,9 @@ export class OrderPage extends LitElement {
     } else if (response && response.status < 500 && response.status !== 429) {
       this.failure = response.status === 404
         ? text('noSuchOrder')
-        : text('wrongLink');
+        : text(this.resultOnly ? 'resultElsewhere' : 'wrongLink');
+      // The link may have been withdrawn while the page was open.
+      this.known = response.status === 403 && !this.resultOnly ? null : this.known;
       // Places that a shop has booked without an order have tickets all the same.
       this.bare = response.status === 404;
       this.refused = true;
@@ -138,7 +149,7 @@ export class OrderPage extends LitElement {
   }
 
   async learnAddress() {
-    const response = await fetch(`${this.path}/buyer${location.search}`).catch(() => null);
+    const response = await fetch(`${this.path}/buyer`, withKey(pageKey())).catch(() => null);
     this.address = (await response?.json().catch(() => null))?.mail;
   }
 
@@ -160,8 +171,10 @@ export class OrderPage extends LitElement {
     this.known = document;
     this.knownAt ??= performance.now();
     this.deadline = performance.now() + document.remainingMillis;
-    this.till?.show(document);
-    this.calledOff.follow(document);
+    if (!this.resultOnly) {
+      this.till?.show(document);
+      this.calledOff.follow(document);
+    }
     window.document.title = `${text('order', { order: document.order })} · ${document.eventName}`;
   }
 
@@ -172,7 +185,8 @@ export class OrderPage extends LitElement {
       return html`<main>${renderHeaderImage()}${renderVenue()}${tickets ? html`<h1>${tickets.eventName}</h1>` : html`<p role="status">${tickets === null ? failure : text('looking')}</p>`}
         ${tickets === null ? this.renderFind() : nothing}${this.renderTickets('')}<language-choice></language-choice></main>`;
     }
-    return html`<main>${renderHeaderImage()}${renderVenue()}${known ? this.renderOrder(known) : html`<p role="status">${failure || text('looking')}</p>${this.renderFind()}`}</main>`;
+    return html`<main>${renderHeaderImage()}${renderVenue()}${known && this.resultOnly ? this.renderResult(known) : known ? this.renderOrder(known)
+      : html`<p role="status">${failure || text('looking')}</p>${this.renderFind()}`}</main>`;
   }
 
   /** For whoever has lost the link, or a part of it. */
@@ -183,6 +197,21 @@ export class OrderPage extends LitElement {
   renderTickets(state) {
     return html`<ticket-list .event=${this.event} .order=${this.order} .about=${state} .corrections=${this.known?.corrected?.times ?? 0}
       @tickets=${({ detail }) => { this.tickets = detail; }}></ticket-list>`;
+  }
+
+  /** For a buyer whose bank has returned to another browser. */
+  renderResult(known) {
+    const [title, means] = stateWords(known.state, known.paymentMethod);
+    const booked = GOOD.has(known.state);
+    return html`
+      <p class="event">${text('orderNumber')} <span id="order">${known.order}</span></p>
+      <h1>${known.eventName}</h1>
+      <div class="state ${booked ? 'good' : 'warn'}" role="status"><b id="state">${booked ? text('going') : title}</b>
+        ${booked || known.state !== 'open' ? html`<p>${means}</p>` : nothing}</div>
+      ${booked ? html`<p class="event" id="tickets-elsewhere">${text(this.mails ? 'ticketsInMail' : 'ticketsElsewhere')}</p>` : nothing}
+      ${known.state === 'failed' ? this.renderRetry(known) : nothing}
+      <legal-links .seller=${this.about?.seller}></legal-links>
+      <language-choice></language-choice>`;
   }
 
   renderOrder(known) {
@@ -234,7 +263,7 @@ export class OrderPage extends LitElement {
       ${renderLines(known)}
       <p class="when">${text('ordered', {
         time: inZone(known.openedAt, this.about?.show.timeZone || this.timeZone, { dateStyle: 'long', timeStyle: 'short' }) })}</p>
-      ${known.currency && RECEIPTED.has(known.state) ? html`<p class="link"><a id="receipt" href=${known.link.replace('?', '/receipt?')}>${text('receipt')}</a></p>` : nothing}
+      ${known.currency && RECEIPTED.has(known.state) ? html`<p class="link"><a id="receipt" href=${receiptLink(known.link)}>${text('receipt')}</a></p>` : nothing}
       ${this.eventGone ? nothing : html`<p class="link"><a href="/e/${encodeURIComponent(known.event)}">${text('toTheEvent')}</a></p>`}
       <legal-links .seller=${this.about?.seller}></legal-links>
       <language-choice></language-choice>`;

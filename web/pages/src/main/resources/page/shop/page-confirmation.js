@@ -1,7 +1,6 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { renderMailNotice } from './mail-notice.js';
-import { pathOf } from './order-document.js';
 import { kindOf, renderBought, renderPlaces } from './page-ticket.js';
 import { money } from './price-list.js';
 import { addressOf, renderCalendarLink } from './show-details.js';
@@ -98,7 +97,7 @@ function renderStatus({ order, awaited, total, currency, currencyDigits }) {
 function ticketsOf(page, order) {
   if (!loaded.has(order)) {
     loaded.set(order, null);
-    page.shop.desk.read(`${pathOf(order)}/tickets?key=${encodeURIComponent(order.key)}`, TRIES).then((found) => {
+    page.shop.desk.readOrder(order, '/tickets', TRIES).then((found) => {
       loaded.set(order, found?.tickets ?? []);
       page.requestUpdate();
     });

@@ -1,5 +1,6 @@
 // @ts-check
 import { LitElement, css, html, nothing, svg } from 'lit';
+import { pageKey, withKey } from './link-key.js';
 import { pause, waitMillis } from './patience.js';
 import { money } from './price-list.js';
 import { inZone } from './sale-clock.js';
@@ -76,9 +77,9 @@ export class PayInstructions extends LitElement {
 
   /** Asks until there is an answer. A refusal means that the order was paid or has ended: its page says so in a moment. */
   async look() {
-    const path = `/v1/events/${encodeURIComponent(this.event)}/orders/${encodeURIComponent(this.order)}/payment${location.search}`;
+    const path = `/v1/events/${encodeURIComponent(this.event)}/orders/${encodeURIComponent(this.order)}/payment`;
     for (let tries = 0; this.isConnected && !this.known; tries++) {
-      const response = await fetch(path).catch(() => null);
+      const response = await fetch(path, withKey(pageKey())).catch(() => null);
       if (response?.ok) {
         this.known = await response.json().catch(() => null);
       } else if (response && response.status < 500 && response.status !== 429) {

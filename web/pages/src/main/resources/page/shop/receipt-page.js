@@ -3,6 +3,7 @@ import { LitElement, css, html, nothing } from 'lit';
 import { amountOf } from './formats.js';
 import './language-choice.js';
 import './legal-links.js';
+import { pageKey, withKey } from './link-key.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './receipt-recipient.js';
 import './receipt-sheet.js';
@@ -60,13 +61,13 @@ export class ReceiptPage extends LitElement {
   }
 
   get key() {
-    return new URLSearchParams(location.search).get('key') ?? '';
+    return pageKey();
   }
 
   /** Asks for the receipts; again while the money is still to come, or there was no answer. */
   async look() {
     clearTimeout(this.next);
-    const response = await fetch(this.path + location.search).catch(() => null);
+    const response = await fetch(this.path, withKey(this.key)).catch(() => null);
     const found = await response?.json().catch(() => null);
     let again = 0;
     if (response?.ok && found) {
@@ -104,7 +105,7 @@ export class ReceiptPage extends LitElement {
       ${known.state === 'paid' && known.toPay > 0 ? html`<p id="owed">${orderText('stillToPay', { price: toPay })}</p>` : nothing}
       ${known.state === 'none' ? nothing : html`<receipt-recipient .path=${`${this.path}/recipient`} .key=${this.key}
         .recipient=${known.recipient} @kept=${() => this.look()}></receipt-recipient>`}
-      <p class="unprinted"><a href="/o/${encodeURIComponent(this.event)}/${encodeURIComponent(this.order)}${location.search}">${text('toTheOrder')}</a></p>`;
+      <p class="unprinted"><a href="/o/${encodeURIComponent(this.event)}/${encodeURIComponent(this.order)}${location.search}${location.hash}">${text('toTheOrder')}</a></p>`;
   }
 }
 

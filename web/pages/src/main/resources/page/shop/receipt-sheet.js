@@ -2,6 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { amountOf, decimal, timeAt } from './formats.js';
 import { language } from './language.js';
+import { downloadWith } from './pdf-download.js';
 import { textsOf } from './texts.js';
 
 /**
@@ -89,7 +90,7 @@ export class ReceiptSheet extends LitElement {
       return nothing;
     }
     const { seller, recipient } = about;
-    const query = new URLSearchParams({ lang: language, correction: String(this.correction), ...(this.key && { key: this.key }) });
+    const query = new URLSearchParams({ lang: language, correction: String(this.correction) });
     return html`<section>
       <header><div><b>${seller.name}</b><p class="lined">${seller.address}</p>
           ${seller.taxNumber ? html`<small>${text('taxNumber', { number: seller.taxNumber })}</small><br>` : nothing}
@@ -103,7 +104,7 @@ export class ReceiptSheet extends LitElement {
       ${this.renderTable(about, receipt)}
       ${receipt.taxes?.filter(({ reason }) => reason).map((tax) => html`<p class="muted">${this.rate(tax.percent)}: ${tax.reason}</p>`)}
       ${about.paidBy && !receipt.corrects ? html`<p>${about.paymentMethod ? text('byMethod', { method: about.paymentMethod.name }) : WAYS[about.paidBy]?.() ?? text('paid')}</p>` : nothing}
-      <p><a class="paper" href="${this.paper}?${query}" target="_blank" rel="noopener">${text('print')}</a></p></section>`;
+      <p><a class="paper" href="${this.paper}?${query}" target="_blank" rel="noopener" @click=${downloadWith(this.key)}>${text('print')}</a></p></section>`;
   }
 
   /** @param {string} percent */

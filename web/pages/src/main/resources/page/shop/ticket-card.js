@@ -2,6 +2,8 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { timeAt } from './formats.js';
 import { language } from './language.js';
+import { keyIn } from './link-key.js';
+import { downloadWith } from './pdf-download.js';
 import { textsOf } from './texts.js';
 import { renderQrCode } from './ticket-qr.js';
 import './ticket-resale.js';
@@ -90,7 +92,7 @@ export class TicketCard extends LitElement {
       <div class="pass"><div class="acts">
           ${'share' in navigator ? html`<button id="share" @click=${this.share}>${text('passOn')}</button>` : nothing}
           <button id="copy" @click=${this.copy}>${text('copyLink')}</button>
-          <a id="print" href=${printed(ticket)}>${text('print')}</a></div>
+          <a id="print" href=${printed(ticket)} @click=${downloadWith(keyIn(ticket.link))}>${text('print')}</a></div>
         ${this.copied ? html`<input id="link" readonly aria-label=${text('copyLink')} .value=${ticket.url}>` : nothing}
         <p>${text('linkIsTicket')}</p>
         <p id="copied" role="status">${this.copied ? text('copied') : ''}</p></div>`;
@@ -147,9 +149,8 @@ function renderPlace({ kind, entrance, section, row, seat, categoryName, ticketT
  * @param {Ticket} ticket
  */
 function printed({ link, ticket }) {
-  const [path, query] = link.split('?');
-  const [, , event, order] = path.split('/');
-  return `/v1/events/${event}/orders/${order}/tickets.pdf?ticket=${ticket}&lang=${language}&${query}`;
+  const [, , event, order] = link.split('/');
+  return `/v1/events/${event}/orders/${order}/tickets.pdf?ticket=${ticket}&lang=${language}`;
 }
 
 customElements.define('ticket-card', TicketCard);

@@ -1,11 +1,15 @@
 // @ts-check
 import { fetchEarly } from './early-answers.js';
+import { withKey } from './link-key.js';
 
 /** Where tickets are kept for when there is no network; `ticket-worker.js` looks there. */
 const KEPT = 'seatkeeper-tickets';
 
 /** Modules with their texts, and what the node said of the order. */
 const LOADED = ['/page/', '/webjars/', '/v1/events/'];
+
+/** What needs a key is kept only from its copy. */
+const KEYED = /\/v1\/events\/[^/]+\/orders\//;
 
 let kept = false;
 
@@ -15,10 +19,15 @@ const copies = new Map();
 /**
  * Fetches data that the offline copy needs too, so that a node does not sign the tickets a second time.
  * @param {string} address
+ * @param {string} [key] the copy is stored under it, so that only the same link shows it
  */
-export function fetchForOffline(address) {
-  const response = fetchEarly(address);
-  copies.set(new URL(address, location.href).href, response.then((it) => (it.ok ? it.clone() : null), () => null));
+export function fetchForOffline(address, key = '') {
+  const response = fetchEarly(address, withKey(key));
+  const stored = new URL(address, location.href);
+  if (key) {
+    stored.searchParams.append('key', key);
+  }
+  copies.set(stored.href, response.then((it) => (it.ok ? it.clone() : null), () => null));
   return response;
 }
 
@@ -45,7 +54,7 @@ export async function keepForOffline() {
     await navigator.serviceWorker.ready;
     const cache = await caches.open(KEPT);
     const loaded = performance.getEntriesByType('resource').map(({ name }) => name)
-      .filter((name) => LOADED.some((folder) => name.startsWith(location.origin + folder)));
+      .filter((name) => LOADED.some((folder) => name.startsWith(location.origin + folder)) && !KEYED.test(name));
     await Promise.all([...new Set([...loaded, ...copies.keys()])].map((address) => keep(cache, address)));
     // The page comes last: once it is kept, it has all that it needs.
     await keep(cache, location.href.split('#')[0]);
@@ -62,9 +71,17 @@ export async function keepForOffline() {
  */
 async function keep(cache, address) {
   // The browser's cache has the files that this page runs on. It never has the document or the order.
-  const response = (await copies.get(address))?.clone() ?? await fetch(address, { cache: 'force-cache' });
+  const response = (await copies.get(address))?.clone() ?? await fetchAgain(address);
   if (response.status >= 500 || response.status === 429) {
     throw new Error(`${address} was not answered`);
   }
   await cache.put(address, response);
+}
+
+/** @param {string} stored the address in the offline copy */
+function fetchAgain(stored) {
+  const address = new URL(stored);
+  const key = address.searchParams.get('key');
+  address.searchParams.delete('key');
+  return key ? fetch(address, withKey(key)) : fetch(stored, { cache: 'force-cache' });
 }

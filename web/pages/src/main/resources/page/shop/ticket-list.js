@@ -1,5 +1,6 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
+import { pageKey } from './link-key.js';
 import { isPaid } from './order-document.js';
 import { pause, waitMillis } from './patience.js';
 import './ticket-card.js';
@@ -59,7 +60,7 @@ export class TicketList extends LitElement {
   }
 
   get key() {
-    return new URLSearchParams(location.search).get('key') ?? '';
+    return pageKey();
   }
 
   /** Reads the tickets, part by part for large groups, until the order stands otherwise. */
@@ -70,7 +71,7 @@ export class TicketList extends LitElement {
     let after = '0';
     let first = true;
     for (let tries = 0; this.isConnected && this.about === about && this.corrections === corrections; tries++) {
-      const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ after, key: this.key })}`).catch(() => null);
+      const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ after })}`, this.key).catch(() => null);
       const found = response?.ok ? await response.json().catch(() => null) : null;
       // The first answer was asked for together with the order, which may have been paid or cancelled in between.
       const outdated = first && found && about && (found.state === 'valid') !== isPaid({ state: about });

@@ -2,6 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import './language-choice.js';
 import './legal-links.js';
+import { pageKey } from './link-key.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './ticket-card.js';
 import { fetchForOffline, forgetsSoon, keepForOffline } from './ticket-keeper.js';
@@ -75,8 +76,7 @@ export class TicketPage extends LitElement {
   /** Asks for the ticket, again and again: it may be cancelled while it is shown. */
   async look() {
     clearTimeout(this.next);
-    const key = new URLSearchParams(location.search).get('key') ?? '';
-    const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ ticket: this.ticket, key })}`).catch(() => null);
+    const response = await fetchForOffline(`${this.path}?${new URLSearchParams({ ticket: this.ticket })}`, pageKey()).catch(() => null);
     const found = await response?.json().catch(() => null);
     let again = ASK_AGAIN_MILLIS;
     if (response?.ok && found) {

@@ -2,6 +2,7 @@
 import { html } from 'lit';
 import { number } from './formats.js';
 import { language } from './language.js';
+import { downloadWith } from './pdf-download.js';
 
 /** The node makes so many tickets at a time. */
 export const AT_ONCE = 500;
@@ -18,8 +19,8 @@ export const AT_ONCE = 500;
 export function printLinks(path, key, count, said, look = '', paper = '') {
   const firsts = Array.from({ length: Math.ceil(count / AT_ONCE) }, (_, part) => part * AT_ONCE);
   return firsts.map((after) => {
-    const query = new URLSearchParams({ lang: language, after: String(after), ...(key ? { key } : {}), ...(paper ? { paper } : {}) });
+    const query = new URLSearchParams({ lang: language, after: String(after), ...(paper ? { paper } : {}) });
     const range = firsts.length > 1 ? ` ${number(after + 1)}–${number(Math.min(after + AT_ONCE, count))}` : '';
-    return html`<a class="print ${look}" href="${path}.pdf?${query}" target="_blank" rel="noopener">${said}${range}</a> `;
+    return html`<a class="print ${look}" href="${path}.pdf?${query}" target="_blank" rel="noopener" @click=${downloadWith(key)}>${said}${range}</a> `;
   });
 }

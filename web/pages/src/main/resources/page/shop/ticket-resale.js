@@ -2,6 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { amountOf } from './formats.js';
 import { language } from './language.js';
+import { pageKey } from './link-key.js';
 import { request } from './single-request.js';
 import { textsOf } from './texts.js';
 
@@ -55,11 +56,11 @@ export class TicketResale extends LitElement {
    * @param {object | null} body null to take it back
    */
   async change(what, body) {
-    const [, , event, order, ticket] = (this.ticket?.link ?? '').split(/[/?]/);
+    const [, , event, order, ticket] = (this.ticket?.link ?? '').split(/[/#]/);
     const path = `/v1/events/${event}/orders/${order}/tickets/${ticket}/${what}`;
-    const key = new URLSearchParams(location.search).get('key') ?? '';
+    const key = pageKey();
     this.busy = true;
-    const { code } = await (body ? request('PUT', path, { ...body, key }) : request('DELETE', `${path}?${new URLSearchParams({ key })}`));
+    const { code } = await (body ? request('PUT', path, { ...body, key }) : request('DELETE', path, undefined, key));
     Object.assign(this, { busy: false, failure: code });
     this.dispatchEvent(new CustomEvent('resale', { bubbles: true, composed: true }));
   }

@@ -18,16 +18,32 @@ worker.addEventListener('fetch', (/** @type {any} */ event) => {
   }
 });
 
+/** Data is kept under its key; a page without the key that an earlier link has in its query. @param {Request} request */
+function storedAddress({ url, headers, mode }) {
+  const address = new URL(url);
+  const key = headers.get('seatkeeper-order-key');
+  if (key) {
+    address.searchParams.append('key', key);
+  } else if (mode === 'navigate') {
+    address.searchParams.delete('key');
+  }
+  return address.href;
+}
+
 /** @param {Request} request */
 async function answer(request) {
   const cache = await caches.open(KEPT);
-  const kept = await cache.match(request, { ignoreVary: true });
+  const address = storedAddress(request);
+  const kept = await cache.match(address, { ignoreVary: true }) ?? await cache.match(request, { ignoreVary: true });
   if (!kept) {
     return fetch(request);
   }
   const fresh = fetch(request).then(async (response) => {
     if (response.ok) {
-      await cache.put(request, response.clone());
+      await cache.put(address, response.clone());
+    } else if (response.status === 403) {
+      // The link was withdrawn.
+      await cache.delete(address, { ignoreVary: true });
     }
     return response.status < 500 && response.status !== 429 ? response : kept;
   });

@@ -39,7 +39,7 @@ export class TransferInvitation extends LitElement {
   }
 
   async firstUpdated() {
-    this.take(await request('GET', `${this.path}?${new URLSearchParams({ key: this.key })}`));
+    this.take(await request('GET', this.path, undefined, this.key));
   }
 
   /** @param {SubmitEvent} submit */

@@ -1,5 +1,6 @@
 // @ts-check
-import { isPaid, pathWithKey } from './order-document.js';
+import { withKey } from './link-key.js';
+import { isPaid, pathOf } from './order-document.js';
 import { pause, retryAfterMillis, waitMillis } from './patience.js';
 import { sha256 } from './sha256.js';
 
@@ -34,7 +35,7 @@ export class PurchaseWatcher {
 
   /** Starts to watch an order; a known one is checked now. @param {{event: string, order: string, key: string}} name */
   async watch(name) {
-    const path = `/v1/events/${encodeURIComponent(name.event)}${pathWithKey(name)}`;
+    const path = `/v1/events/${encodeURIComponent(name.event)}${pathOf(name)}`;
     if (this.seen.has(path)) {
       this.checkNow();
       return;
@@ -44,7 +45,7 @@ export class PurchaseWatcher {
     let response = null;
     for (let check = 0; check < MAX_CHECKS; check++) {
       await pause(waitMillis(FIRST_BACKOFF + check, retryAfterMillis(response)), this.wakeUp.signal);
-      response = await fetch(path, { credentials: 'omit' }).catch(() => null);
+      response = await fetch(path, { credentials: 'omit', ...withKey(name.key) }).catch(() => null);
       /** @type {Order | null} */
       const order = response?.ok ? await response.json().catch(() => null) : null;
       if (order && isPaid(order)) {

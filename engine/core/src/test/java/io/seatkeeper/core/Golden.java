@@ -38,6 +38,7 @@ public final class Golden {
           ", withoutFees=false",
           ", note=ShopNote[reference=, metadata=, basket=, source=]",
           ", attempt=PaymentAttempt[payment=, method=]",
+          ", link=OrderLink[generation=0, keyHash=, codesFromSeconds=0, recipientErased=false]",
           ", allocations=[]",
           ", evenSecond=false",
           ", taken=0",

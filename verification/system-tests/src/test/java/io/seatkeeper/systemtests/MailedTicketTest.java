@@ -7,7 +7,9 @@ import com.microsoft.playwright.Locator;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestMailServer.Received;
+import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
@@ -15,7 +17,9 @@ import io.seatkeeper.testsupport.Chromium;
 import io.seatkeeper.testsupport.Until;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +111,54 @@ class MailedTicketTest {
 
       Until.holds("the tickets have come", () -> smtp.emails().size() == 2);
       assertThat(smtp.emails().getLast().subject()).isEqualTo("Your tickets: Show");
+    }
+  }
+
+  @Test
+  void shouldReplaceTheLinkAndTheCodeOfAMistypedAddress() throws IOException {
+    int port = FreePort.any();
+    String pages = "http://localhost:" + port;
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server =
+            TestServer.start(
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
+        Chromium chromium = new Chromium();
+        Browser browser = chromium.launch();
+        PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
+      TestResale gala = TestResale.open(server, "gala", 1);
+      TestShop.Opened order = gala.sell("stranger@example.org", "A-1");
+      Received first = smtp.awaitEmail("stranger@example.org", 1);
+      List<String> requested = new ArrayList<>();
+      reader.page().onRequest(request -> requested.add(request.url()));
+
+      // As earlier releases have emailed it.
+      reader
+          .page()
+          .navigate(linkIn(first.text("text/plain"), pages + "/o/").replace("#key=", "?key="));
+      Path pdf = reader.page().waitForDownload(() -> reader.click("#print")).path();
+      assertThat(ParsedPdf.of(Files.readAllBytes(pdf)).codes()).isEqualTo(first.pdf().codes());
+      reader.click("#receipt");
+      reader.page().waitForDownload(() -> reader.click("a.paper"));
+      assertThat(requested).filteredOn(url -> url.contains(order.key())).hasSize(1);
+      reader.page().goBack();
+
+      server.put(gala.path(order, "/buyer"), "{\"mail\":\"ada@example.org\"}");
+      reader.page().reload();
+      reader.awaitText("This link is not valid for this order.");
+      Received second = smtp.awaitEmail("ada@example.org", 1);
+      reader.page().navigate(linkIn(second.text("text/plain"), pages + "/o/"));
+      reader.find("ticket-card figure").waitFor();
+
+      Object door =
+          server
+              .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}")
+              .json("link");
+      try (DoorPhone phone = new DoorPhone(browser, pages + door)) {
+        phone.awaitExpected(1);
+        phone.photograph(first.pdf().codes().getFirst(), "Replaced by a newer ticket");
+        phone.picture("door-reissued");
+        phone.photograph(second.pdf().codes().getFirst(), DoorPhone.CHECKED_IN);
+      }
     }
   }
 

@@ -117,7 +117,7 @@ class ReceiptPageTest {
     try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.DARK, server)) {
       clerk.logIn().go("event/" + show.key() + "/orders/" + order);
 
-      assertThat(clerk.find("#receipt").getAttribute("href")).contains(order + "/receipt?key=");
+      assertThat(clerk.find("#receipt").getAttribute("href")).contains(order + "/receipt#key=");
       clerk.go("event/" + show.key() + "/reports");
       assertThat(clerk.downloadSheet("#receipts-sheet")).hasSize(2);
       clerk.go("books");

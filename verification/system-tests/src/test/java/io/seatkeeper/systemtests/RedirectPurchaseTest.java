@@ -85,14 +85,15 @@ class RedirectPurchaseTest {
   }
 
   @Test
-  void shouldShowTheTicketsInAnotherBrowser() {
+  void shouldShowOnlyTheResultInAnotherBrowser() {
     try (PageVisitor bankApp = new PageVisitor(browser, Look.PHONE)) {
       bankApp.page().navigate(leaveFor("ideal"));
       bankApp.click("#approve");
-
-      bankApp.find(".state.paid").waitFor();
+      bankApp.find("#tickets-elsewhere").waitFor();
+      bankApp.picture("order-result");
       assertThat(stripe.taken(bankApp.find("#order").textContent())).isEqualTo(9000);
-      assertThat(bankApp.page().url()).doesNotContain("secret");
+      assertThat(bankApp.page().url()).doesNotContain("secret", "key=");
+      assertThat(bankApp.find("ticket-card").count()).isZero();
       assertThat(bankApp.consoleErrors()).noneMatch(error -> error.contains("payment_intent"));
     }
   }
@@ -158,7 +159,12 @@ class RedirectPurchaseTest {
 
   @Test
   void shouldAwaitACardPaymentInAnotherBrowser() {
-    Object link = buyer.find("seat-page").evaluate("page => page.shop.till.order.link");
+    Object link =
+        buyer
+            .find("seat-page")
+            .evaluate(
+                "({ shop: { till: { order } } }) =>"
+                    + " `/o/gala/${order.order}?return=${order.returnToken}`");
     inForm("#number").fill(FakeStripeCard.APPROVED.number());
     buyer.click("#pay");
     try (PageVisitor bankApp = new PageVisitor(browser, Look.PHONE)) {
@@ -166,8 +172,7 @@ class RedirectPurchaseTest {
       bankApp.awaitText("Not paid yet");
 
       buyer.page().frameLocator("iframe[title='Your bank']").locator("#approve").click();
-
-      bankApp.find(".state.paid").waitFor();
+      bankApp.find("#tickets-elsewhere").waitFor();
     }
   }
 

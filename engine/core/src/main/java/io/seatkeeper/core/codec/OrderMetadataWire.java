@@ -3,6 +3,7 @@ package io.seatkeeper.core.codec;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.requireKnown;
 import static io.seatkeeper.core.codec.ProtobufEnvelope.validText;
 
+import io.seatkeeper.core.codec.wire.AdvanceOrderLinkMessage;
 import io.seatkeeper.core.codec.wire.ConfirmExpiredOrderMessage;
 import io.seatkeeper.core.codec.wire.ExtendReservationMessage;
 import io.seatkeeper.core.codec.wire.OrderCodeMessage;
@@ -11,12 +12,14 @@ import io.seatkeeper.core.codec.wire.ProlongOrderMessage;
 import io.seatkeeper.core.codec.wire.RecordPaymentAttemptMessage;
 import io.seatkeeper.core.codec.wire.ShopNoteMessage;
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.order.OrderAnnotations;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.TicketHistory;
 
@@ -106,6 +109,29 @@ final class OrderMetadataWire {
     return new ConfirmExpiredOrder(message.getEvent(), message.getOrder(), message.getCodeLimit());
   }
 
+  static AdvanceOrderLinkMessage write(AdvanceOrderLink advance) {
+    return AdvanceOrderLinkMessage.newBuilder()
+        .setEvent(advance.event())
+        .setOrder(validText(advance.order()))
+        .setGeneration(advance.link().generation())
+        .setKeyHash(validText(advance.link().keyHash()))
+        .setCodesFromSeconds(advance.link().codesFromSeconds())
+        .setRecipientErased(advance.link().recipientErased())
+        .build();
+  }
+
+  static AdvanceOrderLink read(AdvanceOrderLinkMessage message) {
+    requireKnown(message);
+    return new AdvanceOrderLink(
+        message.getEvent(),
+        message.getOrder(),
+        new OrderLink(
+            message.getGeneration(),
+            message.getKeyHash(),
+            message.getCodesFromSeconds(),
+            message.getRecipientErased()));
+  }
+
   static OrderMarksMessage write(OrderAnnotations marks) {
     OrderMarksMessage.Builder message = OrderMarksMessage.newBuilder();
     if (!marks.note().isNone()) {
@@ -121,6 +147,10 @@ final class OrderMetadataWire {
         .addAllFailedRefunds(marks.failedRefunds())
         .setAttemptPayment(marks.attempt().payment())
         .setAttemptMethod(marks.attempt().method())
+        .setLinkGeneration(marks.link().generation())
+        .setLinkKeyHash(marks.link().keyHash())
+        .setCodesFromSeconds(marks.link().codesFromSeconds())
+        .setLinkRecipientErased(marks.link().recipientErased())
         .setExtendedUntilWallMillis(marks.extendedUntilWallMillis())
         .addAllTickets(marks.tickets().changes().stream().map(ResaleWire::write).toList())
         .build();
@@ -143,7 +173,19 @@ final class OrderMetadataWire {
             : new TicketHistory(message.getTicketsList().stream().map(ResaleWire::read).toList()),
         message.getAttemptPayment().isEmpty()
             ? PaymentAttempt.NONE
-            : new PaymentAttempt(message.getAttemptPayment(), message.getAttemptMethod()));
+            : new PaymentAttempt(message.getAttemptPayment(), message.getAttemptMethod()),
+        readLink(message));
+  }
+
+  /** Nearly all orders share one instance. */
+  private static OrderLink readLink(OrderMarksMessage message) {
+    OrderLink link =
+        new OrderLink(
+            message.getLinkGeneration(),
+            message.getLinkKeyHash(),
+            message.getCodesFromSeconds(),
+            message.getLinkRecipientErased());
+    return link.equals(OrderLink.ORIGINAL) ? OrderLink.ORIGINAL : link;
   }
 
   static ShopNoteMessage write(ShopNote note) {

@@ -42,6 +42,8 @@ final class OrderWire {
           request.setRecordPaymentAttempt(OrderMetadataWire.write(attempt));
       case OrderCommand.ConfirmExpiredOrder late ->
           request.setConfirmExpiredOrder(OrderMetadataWire.write(late));
+      case OrderCommand.AdvanceOrderLink advance ->
+          request.setAdvanceOrderLink(OrderMetadataWire.write(advance));
       case OrderCommand.FailOrder fail -> request.setFailOrder(convertStep(fail, ""));
       case OrderCommand.CancelOrder cancel -> request.setCancelOrder(convertStep(cancel, ""));
       case OrderCommand.VoidOrder voiding -> request.setVoidOrder(convertStep(voiding, ""));
@@ -126,6 +128,7 @@ final class OrderWire {
       case RECORD_REFUND -> readRefund(requireKnown(request.getRecordRefund()));
       case RECORD_PAYMENT_ATTEMPT -> OrderMetadataWire.read(request.getRecordPaymentAttempt());
       case CONFIRM_EXPIRED_ORDER -> OrderMetadataWire.read(request.getConfirmExpiredOrder());
+      case ADVANCE_ORDER_LINK -> OrderMetadataWire.read(request.getAdvanceOrderLink());
       case FAIL_ORDER -> convertStep(request.getFailOrder(), OrderCommand.FailOrder::new);
       case CANCEL_ORDER -> convertStep(request.getCancelOrder(), OrderCommand.CancelOrder::new);
       case CORRECT_ORDER -> CorrectionWire.read(requireKnown(request.getCorrectOrder()));

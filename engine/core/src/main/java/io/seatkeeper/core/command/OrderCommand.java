@@ -1,6 +1,7 @@
 package io.seatkeeper.core.command;
 
 import io.seatkeeper.core.command.Command.HoldCommand;
+import io.seatkeeper.core.order.OrderLink;
 import java.util.List;
 
 /** Idempotent commands about one order. {@code docs/adr/0014} describes the order states. */
@@ -137,6 +138,14 @@ public sealed interface OrderCommand extends Command {
       this(event, order, 0);
     }
   }
+
+  /**
+   * Reissues an order, or notes that the recipient of its link was erased. A link that does not
+   * supersede the order's changes nothing.
+   *
+   * @param link a new generation's time is raised above that of every code issued so far
+   */
+  record AdvanceOrderLink(int event, String order, OrderLink link) implements OrderCommand {}
 
   /** Ends an open order whose payment was declined; its places stay with the token. */
   record FailOrder(int event, String order) implements OrderCommand {}
@@ -277,7 +286,11 @@ public sealed interface OrderCommand extends Command {
      * A line as it was before a correction first changed the lines; it fixes the numbers of its
      * tickets. Not a command.
      */
-    NUMBER(7);
+    NUMBER(7),
+    /** The order's link and its buyer's codes were replaced. Only in published changes. */
+    REISSUE(8),
+    /** The address that has the order's link was erased. Only in published changes. */
+    ERASE_RECIPIENT(9);
 
     private final int number;
 

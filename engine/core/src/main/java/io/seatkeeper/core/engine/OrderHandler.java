@@ -1,6 +1,7 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.CancelOrder;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
@@ -100,6 +101,8 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordPaymentAttempt attempt -> attempts.check(attempt, order);
       case ConfirmExpiredOrder late -> attempts.checkLate(late, order);
       case ExtendReservation extend -> prolonging.check(extend, order);
+      case AdvanceOrderLink advance ->
+          advance.link().supersedes(order.link()) ? null : new OrderConfirmed(order.reference(), 0);
       case RecordRefundFailure failure -> checkRefundFailure(failure, order);
       case OpenOrder _, StartPurchase _ ->
           throw new IllegalStateException("it has its own handler");
@@ -116,6 +119,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case ExtendReservation extend -> VersionedFeature.RESERVATION_EXTENSIONS;
       case RecordRefundFailure failure -> VersionedFeature.ORDER_ANNOTATIONS;
       case RecordPaymentAttempt _, ConfirmExpiredOrder _ -> VersionedFeature.PAYMENT_ATTEMPTS;
+      case AdvanceOrderLink _ -> VersionedFeature.ORDER_REISSUES;
       case CorrectOrder correct -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.taken() != 0 -> VersionedFeature.CORRECTING;
       case RecordPayment payment when payment.evenSecond() -> VersionedFeature.ORDER_LEDGERS;
@@ -147,6 +151,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case RecordPaymentAttempt attempt -> attempts.apply(attempt, order);
       case ConfirmExpiredOrder _ -> attempts.confirmLate(order);
       case ExtendReservation extend -> prolonging.apply(extend, order);
+      case AdvanceOrderLink advance -> tickets.apply(advance, order);
       case RecordRefundFailure failure -> {
         OrderView due = OrderAccounting.failRefund(order, failure.refund(), state.wallMillis());
         transitions.storeAndPublish(due);
@@ -252,6 +257,7 @@ final class OrderHandler implements Handler<OrderCommand> {
       case CorrectOrder correct -> CorrectionHandler.checkShape(correct);
       case RecordRefundFailure failure -> checkReference(failure.refund(), false, "refund");
       case ChangeTicket ticket -> TicketHandler.checkShape(ticket);
+      case AdvanceOrderLink advance -> TicketHandler.checkShape(advance);
       case ProlongOrder prolong -> null;
       case ExtendReservation extend -> null;
       case RecordRefund refund -> {

@@ -104,7 +104,7 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
           || plan.buyers.put(order.reference(), order.buyer()) != null) {
         return new Refused(Rejection.MALFORMED_COMMAND, "order");
       }
-      Refused refused = planOrder(plan, order, restored.replacesWallMillis());
+      Refused refused = planOrder(plan, withLatestLink(order), restored.replacesWallMillis());
       if (refused != null) {
         return refused;
       }
@@ -134,6 +134,14 @@ final class RestoreBookingsHandler implements Handler<RestoreBookings> {
     } catch (UnreadableException | InvariantBrokenException _) {
       return null;
     }
+  }
+
+  /** A restored state never revives a link that has been withdrawn since. */
+  private OrderView withLatestLink(OrderView order) {
+    OrderView current = state.orders().find(order.group(), order.reference());
+    return current != null && current.link().supersedes(order.link())
+        ? order.withAnnotations(order.annotations().withLink(current.link()))
+        : order;
   }
 
   /** Whether money may still arrive for an order that has ended. */

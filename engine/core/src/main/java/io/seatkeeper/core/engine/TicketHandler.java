@@ -1,8 +1,10 @@
 package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.ChannelAccess;
+import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Outcome;
@@ -21,13 +23,16 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offers tickets for return, withdraws such offers, and transfers tickets.
+ * Offers tickets for return, withdraws such offers, and transfers and reissues tickets.
  *
  * <p>An offered ticket stays in its order and remains valid, but its place is released so that it
  * can be sold like any other. {@link ResaleFollowUp} voids the ticket when that sale is paid.
  */
 final class TicketHandler {
   private static final PurchaseScope GENERAL = PurchaseScope.of(ChannelAccess.GENERAL);
+
+  /** A code has four bytes for its time. */
+  private static final long MAX_CODE_SECONDS = 0xFFFF_FFFFL;
 
   private final ShardState state;
   private final SelectionCheck selectionCheck;
@@ -58,6 +63,16 @@ final class TicketHandler {
     return (command.action() == TicketAction.TRANSFER) == (command.transfer() == 0)
         ? new Refused(Rejection.MALFORMED_COMMAND, "transfer")
         : null;
+  }
+
+  static @Nullable Refused checkShape(AdvanceOrderLink command) {
+    OrderLink link = command.link();
+    boolean valid =
+        link.generation() >= 0
+            && link.keyHash().length() == (link.generation() == 0 ? 0 : OrderLink.HASH_CHARACTERS)
+            && link.codesFromSeconds() >= 0
+            && link.codesFromSeconds() <= MAX_CODE_SECONDS;
+    return valid ? null : new Refused(Rejection.MALFORMED_COMMAND, "link");
   }
 
   @Nullable Outcome check(ChangeTicket command, OrderView order) {
@@ -225,6 +240,25 @@ final class TicketHandler {
     orders.storeAndPublish(
         order.withAnnotations(order.annotations().withTickets(history)), command.action());
     return new Outcome.OrderConfirmed(order.reference(), objects);
+  }
+
+  /** A code has the time of its order's last change, or that of the last reissue if it is later. */
+  Outcome apply(AdvanceOrderLink command, OrderView order) {
+    OrderLink wanted = command.link();
+    boolean reissues = wanted.generation() > order.link().generation();
+    long newestCode = Math.max(order.changedWallMillis() / 1000, order.link().codesFromSeconds());
+    OrderLink next =
+        reissues
+            ? new OrderLink(
+                wanted.generation(),
+                wanted.keyHash(),
+                Math.max(wanted.codesFromSeconds(), newestCode + 1),
+                wanted.recipientErased())
+            : order.link().withRecipientErased();
+    orders.storeAndPublish(
+        order.withAnnotations(order.annotations().withLink(next)),
+        reissues ? TicketAction.REISSUE : TicketAction.ERASE_RECIPIENT);
+    return new Outcome.OrderConfirmed(order.reference(), 0);
   }
 
   /** Returns how many objects were released. A party that loses its offer keeps its position. */

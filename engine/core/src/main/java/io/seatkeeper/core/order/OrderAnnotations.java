@@ -28,7 +28,8 @@ public record OrderAnnotations(
     ShopNote note,
     long extendedUntilWallMillis,
     TicketHistory tickets,
-    PaymentAttempt attempt) {
+    PaymentAttempt attempt,
+    OrderLink link) {
   public static final OrderAnnotations NONE =
       new OrderAnnotations(
           "",
@@ -41,7 +42,8 @@ public record OrderAnnotations(
           ShopNote.NONE,
           0,
           TicketHistory.NONE,
-          PaymentAttempt.NONE);
+          PaymentAttempt.NONE,
+          OrderLink.ORIGINAL);
 
   public OrderAnnotations {
     failedRefunds = List.copyOf(failedRefunds);
@@ -59,7 +61,8 @@ public record OrderAnnotations(
         ShopNote.NONE,
         0,
         TicketHistory.NONE,
-        PaymentAttempt.NONE);
+        PaymentAttempt.NONE,
+        OrderLink.ORIGINAL);
   }
 
   public boolean isNone() {
@@ -78,7 +81,8 @@ public record OrderAnnotations(
         newNote,
         extendedUntilWallMillis,
         tickets,
-        attempt);
+        attempt,
+        link);
   }
 
   public OrderAnnotations withDiscount(long now) {
@@ -93,7 +97,8 @@ public record OrderAnnotations(
         note,
         extendedUntilWallMillis,
         tickets,
-        attempt);
+        attempt,
+        link);
   }
 
   public OrderAnnotations withProlonged() {
@@ -108,7 +113,8 @@ public record OrderAnnotations(
         note,
         extendedUntilWallMillis,
         tickets,
-        attempt);
+        attempt,
+        link);
   }
 
   public OrderAnnotations withReceipt(int series, int number) {
@@ -123,7 +129,8 @@ public record OrderAnnotations(
         note,
         extendedUntilWallMillis,
         tickets,
-        attempt);
+        attempt,
+        link);
   }
 
   public OrderAnnotations withFailedRefund(String refund) {
@@ -140,7 +147,8 @@ public record OrderAnnotations(
         note,
         extendedUntilWallMillis,
         tickets,
-        attempt);
+        attempt,
+        link);
   }
 
   public OrderAnnotations extendedUntil(long wallMillis) {
@@ -155,7 +163,8 @@ public record OrderAnnotations(
         note,
         wallMillis,
         tickets,
-        attempt);
+        attempt,
+        link);
   }
 
   public OrderAnnotations withTickets(TicketHistory history) {
@@ -170,7 +179,8 @@ public record OrderAnnotations(
         note,
         extendedUntilWallMillis,
         history,
-        attempt);
+        attempt,
+        link);
   }
 
   public OrderAnnotations withAttempt(PaymentAttempt started) {
@@ -185,6 +195,23 @@ public record OrderAnnotations(
         note,
         extendedUntilWallMillis,
         tickets,
-        started);
+        started,
+        link);
+  }
+
+  public OrderAnnotations withLink(OrderLink next) {
+    return new OrderAnnotations(
+        code,
+        codeEvent,
+        discount,
+        prolonged,
+        receipt,
+        receiptSeries,
+        failedRefunds,
+        note,
+        extendedUntilWallMillis,
+        tickets,
+        attempt,
+        next);
   }
 }

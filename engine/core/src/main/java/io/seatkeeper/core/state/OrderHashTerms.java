@@ -7,6 +7,7 @@ import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.OrderLink;
 import java.util.List;
 
 /** The term that an order adds to the {@link StateHash}. */
@@ -63,6 +64,12 @@ final class OrderHashTerms {
     if (!marks.attempt().isNone()) {
       term = StateHash.fold(~term, StateHash.of(marks.attempt().payment()));
       term = StateHash.fold(term, StateHash.of(marks.attempt().method()));
+    }
+    OrderLink link = marks.link();
+    if (!link.equals(OrderLink.ORIGINAL)) {
+      term = StateHash.fold(~term, 2L * link.generation() + (link.recipientErased() ? 1 : 0));
+      term = StateHash.fold(term, StateHash.of(link.keyHash()));
+      term = StateHash.fold(term, link.codesFromSeconds());
     }
     return marks.tickets().foldIntoHash(term);
   }

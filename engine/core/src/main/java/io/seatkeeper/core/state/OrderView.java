@@ -4,6 +4,7 @@ import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.outcome.OrderState;
 import java.util.List;
 import java.util.stream.Stream;
@@ -91,6 +92,10 @@ public record OrderView(
   /** The number of its receipt in the first of its events; 0 for none. */
   public int receipt() {
     return annotations.receipt();
+  }
+
+  public OrderLink link() {
+    return annotations.link();
   }
 
   /** Its promo code; empty for none. */

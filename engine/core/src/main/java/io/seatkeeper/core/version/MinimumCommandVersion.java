@@ -105,6 +105,7 @@ public final class MinimumCommandVersion {
   private static final int TWENTY_EIGHTH = 28;
   private static final int TWENTY_NINTH = 29;
   private static final int THIRTIETH = 30;
+  private static final int THIRTY_FIRST = 31;
 
   private MinimumCommandVersion() {}
 
@@ -206,6 +207,7 @@ public final class MinimumCommandVersion {
       case ProlongOrder(_, _, _) -> TENTH;
       case OrderCommand.ChangeTicket(_, _, var action, _, _, _, _, _) ->
           switch (action) {
+            case REISSUE, ERASE_RECIPIENT -> THIRTY_FIRST;
             case NONE, OFFER_RETURN, WITHDRAW_RETURN, RESELL, TRANSFER -> TWENTY_SECOND;
             case EXPIRE_RETURN, END_BY_RESALE, NUMBER -> TWENTY_FOURTH;
           };
@@ -214,6 +216,7 @@ public final class MinimumCommandVersion {
       case ConfirmOrder(_, _, _) -> THIRD;
       case OrderCommand.RecordPaymentAttempt(_, _, _, _) -> TWENTY_NINTH;
       case OrderCommand.ConfirmExpiredOrder(_, _, _) -> TWENTY_NINTH;
+      case OrderCommand.AdvanceOrderLink(_, _, _) -> THIRTY_FIRST;
       case FailOrder(_, _) -> THIRD;
       case CancelOrder(_, _) -> THIRD;
       case VoidOrder(_, _) -> THIRD;

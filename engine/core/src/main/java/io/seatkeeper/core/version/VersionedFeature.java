@@ -163,7 +163,10 @@ public enum VersionedFeature {
   ORDER_SOURCES(29),
 
   /** A restore books standing places in the channels that sold them. */
-  RESTORED_ALLOCATIONS(30);
+  RESTORED_ALLOCATIONS(30),
+
+  /** An order's link and ticket codes can be withdrawn and reissued. */
+  ORDER_REISSUES(31);
 
   private final int since;
 

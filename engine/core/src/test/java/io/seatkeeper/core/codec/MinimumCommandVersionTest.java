@@ -73,7 +73,11 @@ class MinimumCommandVersionTest {
       for (Object value : values) {
         if (nameOf(field.getKey()).equals("ChangeTicketMessage.action")
             && (int) value >= TicketAction.EXPIRE_RETURN.number()) {
-          newest = Math.max(newest, VersionedFeature.RETURN_CLAIMS.sinceVersion());
+          VersionedFeature feature =
+              (int) value >= TicketAction.REISSUE.number()
+                  ? VersionedFeature.ORDER_REISSUES
+                  : VersionedFeature.RETURN_CLAIMS;
+          newest = Math.max(newest, feature.sinceVersion());
         }
         newest = value instanceof Message inner ? Math.max(newest, since(inner)) : newest;
       }

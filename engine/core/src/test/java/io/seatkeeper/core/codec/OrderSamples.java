@@ -15,6 +15,7 @@ import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome;
 import java.util.LinkedHashMap;
@@ -66,6 +67,14 @@ final class OrderSamples {
         random ->
             new OrderCommand.RecordPaymentAttempt(
                 number(random), text(random), text(random), text(random)));
+    kinds.put(
+        OrderCommand.AdvanceOrderLink.class,
+        random ->
+            new OrderCommand.AdvanceOrderLink(
+                number(random),
+                text(random),
+                new OrderLink(
+                    number(random), text(random), random.nextLong(), random.nextBoolean())));
     kinds.put(
         OrderCommand.ConfirmExpiredOrder.class,
         random ->

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.auth;
 
 import io.seatkeeper.core.command.KeyRole;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,25 @@ public final class CurrentApiKey {
     Reader(KeyRole role) {
       this.role = role;
     }
+  }
+
+  /** The link generation that a request's key has opened, by order. */
+  private static final ScopedValue<Map<List<String>, Integer>> OPENED = ScopedValue.newInstance();
+
+  /**
+   * Records the generation of an order's link that the caller has presented, or was just issued.
+   */
+  public static void grantGeneration(String group, String reference, int generation) {
+    if (OPENED.isBound()) {
+      OPENED.get().put(List.of(group, reference), generation);
+    }
+  }
+
+  /** Whether the caller has opened an order with a link from before a generation. */
+  public static boolean hasEarlierGeneration(String group, String reference, int generation) {
+    return generation > 0
+        && OPENED.isBound()
+        && OPENED.get().getOrDefault(List.of(group, reference), generation) < generation;
   }
 
   /** The credential's name in the audit log; empty for none. */
@@ -48,9 +70,11 @@ public final class CurrentApiKey {
 
   /** Runs work on behalf of a caller who receives its result. */
   public static <T> T callAs(@Nullable Credential credential, Callable<T> work) throws Exception {
-    return credential == null || !credential.secret()
-        ? work.call()
-        : bind(credential.name(), credential.role()).call(work::call);
+    Map<List<String>, Integer> opened = new HashMap<>();
+    return (credential == null || !credential.secret()
+            ? ScopedValue.where(OPENED, opened)
+            : bind(credential.name(), credential.role()).where(OPENED, opened))
+        .call(work::call);
   }
 
   /** The bindings for work on behalf of a secret key, which another cell may have authenticated. */

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.OrderLink;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.text.NormalizedText;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -69,32 +71,67 @@ public final class OrderKeys {
         : typed;
   }
 
-  /** The key to an order, 22 characters that fit into a link. */
-  public String orderKey(String group, String reference) {
-    byte[] signature = sign("order-key", group, reference.getBytes(UTF_8));
-    return Base64.getUrlEncoder()
-        .withoutPadding()
-        .encodeToString(Arrays.copyOf(signature, KEY_BYTES));
+  /** An order's current key, 22 characters that fit into a link. */
+  public String orderKey(OrderView order) {
+    return orderKey(order.group(), order.reference(), order.link().generation());
   }
 
-  /** Whether a text is the key to an order. */
-  public boolean isOrderKey(String group, String reference, String text) {
-    byte[] right = orderKey(group, reference).getBytes(US_ASCII);
-    return MessageDigest.isEqual(right, text.getBytes(UTF_8));
+  /** The key to an order after so many reissues. A booking without an order has none. */
+  public String orderKey(String group, String reference, int generation) {
+    return generation == 0
+        ? encode(sign("order-key", group, reference.getBytes(UTF_8)))
+        : deriveCode("reissued-order-key", group, reference, Integer.toString(generation));
+  }
+
+  /** Whether a text is the key of an order's link. A stored hash needs no secret. */
+  public boolean isOrderKey(String group, String reference, OrderLink link, String text) {
+    return constantTimeEquals(orderKey(group, reference, link.generation()), text)
+        || constantTimeEquals(link.keyHash(), hashOf(text));
+  }
+
+  /** The link that a reissue stores. */
+  public OrderLink reissuedLink(OrderView order, int generation, long codesFromSeconds) {
+    String key = orderKey(order.group(), order.reference(), generation);
+    return new OrderLink(generation, hashOf(key), codesFromSeconds, false);
+  }
+
+  private static String hashOf(String key) {
+    return HexFormat.of()
+        .formatHex(WorkspaceKeys.sha256().digest(key.getBytes(UTF_8)), 0, KEY_BYTES);
   }
 
   /**
    * The key to one ticket of an order, for its link: it shows neither the order nor other tickets.
    *
+   * @param generation that of the order's link; 0 for a transferred ticket, which no reissue
+   *     affects
    * @param place which ticket it is, in a form that never changes
    */
-  public String ticketKey(String group, String reference, String place) {
-    return deriveCode("ticket-key", group, reference, place);
+  public String ticketKey(String group, String reference, int generation, String place) {
+    return generation == 0
+        ? deriveCode("ticket-key", group, reference, place)
+        : deriveCode("reissued-ticket-key", group, reference, generation + "/" + place);
   }
 
   /** Whether a text is the key to one ticket of an order. */
-  public boolean isTicketKey(String group, String reference, String place, String text) {
-    return constantTimeEquals(ticketKey(group, reference, place), text);
+  public boolean isTicketKey(
+      String group, String reference, int generation, String place, String text) {
+    return constantTimeEquals(ticketKey(group, reference, generation, place), text);
+  }
+
+  /** What a payment provider gets in place of the key. It shows only the payment's result. */
+  public String returnToken(String group, String reference) {
+    return deriveCode("return-token", group, reference, "");
+  }
+
+  public boolean isReturnToken(String group, String reference, String text) {
+    return constantTimeEquals(returnToken(group, reference), text);
+  }
+
+  /** Whether a payment returns to this order. Earlier releases sent the order's key. */
+  public boolean isReturnUrl(String group, String reference, String url) {
+    return url.contains(returnToken(group, reference))
+        || url.contains(orderKey(group, reference, 0));
   }
 
   /**
@@ -123,7 +160,10 @@ public final class OrderKeys {
 
   /** Returns a URL-safe key to one part of an order. */
   private String deriveCode(String purpose, String group, String reference, String what) {
-    byte[] signature = sign(purpose, group, (reference + '\0' + what).getBytes(UTF_8));
+    return encode(sign(purpose, group, (reference + '\0' + what).getBytes(UTF_8)));
+  }
+
+  private static String encode(byte[] signature) {
     return Base64.getUrlEncoder()
         .withoutPadding()
         .encodeToString(Arrays.copyOf(signature, KEY_BYTES));

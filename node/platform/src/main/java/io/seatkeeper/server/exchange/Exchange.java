@@ -27,6 +27,8 @@ import org.slf4j.MDC;
  * parsed parts of the request (parameters, key, body) may be read from any thread.
  */
 public final class Exchange {
+  public static final String LINK_KEY_HEADER = "Seatkeeper-Order-Key";
+
   private final RequestPipeline pipeline;
   private final EventLoopMailbox loop;
   private final HttpServerRequest request;
@@ -106,6 +108,15 @@ public final class Exchange {
   /** The decoded value of a query parameter, or null. */
   public @Nullable String query(String name) {
     return parameters.query().get(name);
+  }
+
+  /**
+   * The key of an order, a ticket or another link; null for none. Access logs record the query
+   * parameter, so our pages use the header.
+   */
+  public @Nullable String linkKey() {
+    String header = request().getHeader(LINK_KEY_HEADER);
+    return header == null ? query("key") : header;
   }
 
   /**

@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The unverified API key or session cookie of a request. */
 sealed interface PresentedCredential {
-  /** The query parameter that carries an order's own key. */
-  String ORDER_KEY = "key";
 
   /** Returns the credential if it is cached and valid; does not block. */
   @Nullable Credential authenticate(ApiKeyCache keys, TimeSource time);
@@ -47,7 +45,7 @@ sealed interface PresentedCredential {
       return new Cookie(cookie, request);
     }
     boolean asStranger =
-        exchange.query(ORDER_KEY) != null
+        exchange.linkKey() != null
             || SessionCookie.isCrossOrigin(request)
             || (!SessionCookie.isReadRequest(request)
                 && request.getHeader(SessionCookie.CSRF) == null);

@@ -49,7 +49,7 @@ public final class ResponseWriter {
   private static final String ALLOW_ORIGIN = "access-control-allow-origin";
   private static final String ACCEPTED =
       "authorization, content-type, idempotency-key, if-none-match, last-event-id,"
-          + " seatkeeper-token, x-request-id, traceparent, tracestate";
+          + " seatkeeper-order-key, seatkeeper-token, x-request-id, traceparent, tracestate";
   private static final long LINGER_MILLIS = TimeUnit.SECONDS.toMillis(2);
   private static final long DISCARD_BYTES = 512L * 1024 * 1024;
 

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -39,14 +41,15 @@ class OrderKeysTest {
 
   @Test
   void shouldKnowTheKeyOfAnOrderFromEveryOther() {
-    String key = KEYS.orderKey("show", "K7Q2-9XFD");
+    String key = KEYS.orderKey("show", "K7Q2-9XFD", 0);
 
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", key)).isTrue();
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFE", key)).isFalse();
-    assertThat(KEYS.isOrderKey("show.", "K7Q2-9XFD", key)).isFalse();
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", key + "A")).isFalse();
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", "")).isFalse();
-    assertThat(new OrderKeys(new byte[32]).isOrderKey("show", "K7Q2-9XFD", key)).isFalse();
+    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, key)).isTrue();
+    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFE", OrderLink.ORIGINAL, key)).isFalse();
+    assertThat(KEYS.isOrderKey("show.", "K7Q2-9XFD", OrderLink.ORIGINAL, key)).isFalse();
+    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, key + "A")).isFalse();
+    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, "")).isFalse();
+    assertThat(new OrderKeys(new byte[32]).isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, key))
+        .isFalse();
   }
 
   @Test
@@ -55,5 +58,20 @@ class OrderKeysTest {
     assertThat(OrderKeys.normaliseReference("k7q2 9xfd ")).isEqualTo("K7Q2-9XFD");
     assertThat(OrderKeys.normaliseReference("K7Q2-9XFD")).isEqualTo("K7Q2-9XFD");
     assertThat(OrderKeys.normaliseReference("o-1")).isEqualTo("o-1");
+  }
+
+  @Test
+  void shouldVerifyAReissuedKeyByItsHashWithoutTheSecret() {
+    String key = KEYS.orderKey("show", "K7Q2-9XFD", 1);
+    OrderLink link =
+        new OrderLink(
+            1,
+            HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(key.getBytes(UTF_8)), 0, 16),
+            0,
+            false);
+
+    assertThat(new OrderKeys(new byte[32]).isOrderKey("show", "K7Q2-9XFD", link, key)).isTrue();
+    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", link, KEYS.orderKey("show", "K7Q2-9XFD", 0)))
+        .isFalse();
   }
 }

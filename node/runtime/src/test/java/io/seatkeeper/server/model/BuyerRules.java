@@ -125,6 +125,7 @@ final class BuyerRules {
             order -> {
               run.eventually(() -> MailChecks.all(run));
               String mistyped = order.mail;
+              Reissues.Withdrawn old = Reissues.before(run, order);
               if (run.random.nextInt(3) == 0) {
                 run.changeOnce(
                     order.event.workspace.browser(),
@@ -135,7 +136,22 @@ final class BuyerRules {
               }
               order.mail = newAddress(run);
               order.counted = true;
-              putBuyer(run, order, new JsonObject());
+              if (!order.free && !run.fixture.limitsByMail() && run.random.nextBoolean()) {
+                JsonObject corrected =
+                    run.changeOnce(
+                        order.event.workspace.browser(),
+                        "PUT " + ORDER + "/buyer",
+                        JsonObject.of("key", order.key, "name", "Buyer", "mail", order.mail),
+                        order.event.key,
+                        order.reference);
+                Fault.requireEqual(
+                    "a buyer who corrects the address gets the new key",
+                    corrected.getString("key"),
+                    run.read(order, "").getString("key"));
+              } else {
+                putBuyer(run, order, new JsonObject());
+              }
+              Reissues.follow(run, old);
               requireErased(run, order.event.workspace, mistyped);
               run.eventually(() -> MailChecks.all(run));
             });

@@ -88,11 +88,7 @@ final class Door {
     // Longer than a check-in list is cached.
     run.node.advance(Duration.ofSeconds(3));
     for (Event event : run.ledger.events) {
-      JsonObject list =
-          run.changeOnce(
-              event.workspace.door(),
-              "POST /v1/door/places",
-              JsonObject.of("pass", pass(run, event), "event", event.key));
+      JsonObject list = list(run, event);
       JsonArray labels = list.getJsonObject("house").getJsonArray("labels");
       List<String> admitted = new ArrayList<>();
       for (JsonObject part : objects(list, "parts")) {
@@ -134,5 +130,12 @@ final class Door {
 
   private static String row(String label, long order, boolean buyer) {
     return label + " " + order + (buyer ? "" : " transferred");
+  }
+
+  static JsonObject list(Run run, Event event) {
+    return run.changeOnce(
+        event.workspace.door(),
+        "POST /v1/door/places",
+        JsonObject.of("pass", pass(run, event), "event", event.key));
   }
 }

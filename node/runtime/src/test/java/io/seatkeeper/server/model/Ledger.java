@@ -29,6 +29,7 @@ final class Ledger {
   /** The recipients of transfers who were not erased. */
   final List<Ticket.Friend> friends = new ArrayList<>();
 
+  final List<Reissues.Withdrawn> withdrawn = new ArrayList<>();
   final Set<String> askedForLinks = new HashSet<>();
   final Map<Workspace, Till> openTills = new HashMap<>();
 
@@ -130,7 +131,7 @@ final class Ledger {
   static final class Order {
     final Event event;
     final String reference;
-    final String key;
+    String key;
     final String token;
     final List<Ticket> seats;
     final Set<Event> events = new LinkedHashSet<>();

@@ -67,7 +67,7 @@ final class Operations {
           new Operation("barcode", 3, Door::importBarcode),
           new Operation("revoke passes", 0.5, Door::revokePasses),
           new Operation("answer", 6, BuyerRules::answer),
-          new Operation("correct address", 3, BuyerRules::correctAddress),
+          new Operation("correct address", 5, BuyerRules::correctAddress),
           new Operation("retention", 0.9, BuyerRules::setRetention),
           new Operation("spare seats", 0.3, SpareSeats::cycle),
           new Operation("settings", 0.3, Housekeeping::settings),

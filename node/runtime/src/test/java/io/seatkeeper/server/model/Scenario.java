@@ -89,6 +89,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
       List.of(
           OrderChecks::receipts,
           Door::checkList,
+          Reissues::checkAll,
           Transfers::checkHolders,
           BuyerRules::checkRetention,
           OrderChecks::feed,

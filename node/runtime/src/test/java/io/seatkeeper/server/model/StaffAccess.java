@@ -98,6 +98,7 @@ final class StaffAccess {
   private void reinvite(boolean reset) {
     issue("/v1/staff/" + id + "/invitations", JsonObject.of("resetSecondFactor", reset));
     if (reset) {
+      active = false;
       loseSecondFactor();
       changes++;
     }

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 final class Transfers {
 
   private static final Pattern LINK =
-      Pattern.compile("/o/([^/\\s]+)/([^/\\s]+)/([\\d-]+)(?:#transfer=|\\?key=)([\\w-]+)");
+      Pattern.compile("/o/([^/\\s]+)/([^/\\s]+)/([\\d-]+)(?:#transfer=|#key=)([\\w-]+)");
   private static final String ACCEPT = "PUT " + TICKET + "/transfer/acceptance";
 
   private Transfers() {}

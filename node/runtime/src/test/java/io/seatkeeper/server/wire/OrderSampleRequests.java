@@ -1,5 +1,6 @@
 package io.seatkeeper.server.wire;
 
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.http.TestServer;
@@ -180,6 +181,10 @@ final class OrderSampleRequests {
             .formatted(order.key);
     taker.take("PUT", order.path + "/buyer", buyer);
     taker.take("GET", order.path + "/buyer?key=" + order.key, null);
+    taker.take(
+        "GET",
+        order.path + "/result?key=" + keysOf(order).returnToken("shop", referenceOf(order)),
+        null);
     String code = "{\"code\":\"" + mailCode(order) + "\"}";
     taker.take("PUT", order.path + "/buyer/confirmation", code);
     taker.take("POST", "/v1/people/search", "{\"text\":\"ada\"}");
@@ -194,11 +199,18 @@ final class OrderSampleRequests {
 
   /** What a mail to the buyer would bring. */
   private String mailCode(Opened order) {
-    String reference = order.path.substring(order.path.lastIndexOf('/') + 1);
+    return keysOf(order).mailCode("shop", referenceOf(order), "ada@example.org");
+  }
+
+  private static String referenceOf(Opened order) {
+    return order.path.substring(order.path.lastIndexOf('/') + 1);
+  }
+
+  private OrderKeys keysOf(Opened order) {
+    String reference = referenceOf(order);
     return server.shard().read(ShardView::workspaces).stream()
         .map(workspace -> new OrderKeys(workspace.tokenSecret().toArray()))
-        .filter(keys -> keys.isOrderKey("shop", reference, order.key))
-        .map(keys -> keys.mailCode("shop", reference, "ada@example.org"))
+        .filter(keys -> keys.isOrderKey("shop", reference, OrderLink.ORIGINAL, order.key))
         .findFirst()
         .orElseThrow();
   }

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.OrderState;
@@ -126,7 +127,8 @@ final class OpenOrderRules {
                   ShopNote.NONE,
                   0,
                   TicketHistory.NONE,
-                  PaymentAttempt.NONE));
+                  PaymentAttempt.NONE,
+                  OrderLink.ORIGINAL));
     }
     order =
         OrderAnnotationRules.withAnnotations(order, order.annotations().withNote(command.note()));

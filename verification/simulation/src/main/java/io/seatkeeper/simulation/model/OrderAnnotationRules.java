@@ -1,23 +1,28 @@
 package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLedger.Refund;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.simulation.money.BalanceRules;
 import io.seatkeeper.simulation.rule.ModelRejection;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -135,7 +140,8 @@ final class OrderAnnotationRules {
             marks.note(),
             0,
             marks.tickets(),
-            marks.attempt()));
+            marks.attempt(),
+            marks.link()));
   }
 
   /** An order with its only payment attempt. */
@@ -148,6 +154,44 @@ final class OrderAnnotationRules {
         Rejection.PAYMENT_DIFFERS,
         order.reference());
     return withAnnotations(order, order.annotations().withAttempt(attempt));
+  }
+
+  /** Links are ordered by their generation, and then by the erasure of their recipient. */
+  static long rank(OrderLink link) {
+    return 2L * link.generation() + (link.recipientErased() ? 1 : 0);
+  }
+
+  Outcome advanceLink(AdvanceOrderLink command, OrderRules orders) {
+    OrderLink link = command.link();
+    ModelRejection.throwIf(
+        link.generation() < 0
+            || link.keyHash().length() != (link.generation() > 0 ? 32 : 0)
+            || link.codesFromSeconds() >>> 32 != 0,
+        Rejection.MALFORMED_COMMAND,
+        "link");
+    OrderView order = orders.requireOrder(command);
+    OrderLink old = order.link();
+    if (rank(link) > rank(old)) {
+      boolean same = link.generation() == old.generation();
+      long from =
+          Collections.max(
+              List.of(
+                  link.codesFromSeconds(),
+                  old.codesFromSeconds() + 1,
+                  order.changedWallMillis() / 1000 + 1));
+      OrderLink next =
+          new OrderLink(
+              link.generation(),
+              same ? old.keyHash() : link.keyHash(),
+              same ? old.codesFromSeconds() : from,
+              link.recipientErased());
+      shard.beginChange();
+      shard.replaceOrder(
+          order,
+          withAnnotations(order, order.annotations().withLink(next)),
+          same ? TicketAction.ERASE_RECIPIENT : TicketAction.REISSUE);
+    }
+    return new Outcome.OrderConfirmed(order.reference(), 0);
   }
 
   /** A token lives a minute longer than its open order. */
@@ -204,7 +248,8 @@ final class OrderAnnotationRules {
             marks.note(),
             marks.extendedUntilWallMillis(),
             marks.tickets(),
-            marks.attempt()));
+            marks.attempt(),
+            marks.link()));
   }
 
   /** An order after a refund came back; the same one when that is known. */
@@ -235,7 +280,8 @@ final class OrderAnnotationRules {
                 marks.note(),
                 marks.extendedUntilWallMillis(),
                 marks.tickets(),
-                marks.attempt()));
+                marks.attempt(),
+                marks.link()));
 
     OrderView open =
         marked

@@ -65,6 +65,7 @@ final class OrderRules {
           case OpenOrder open -> OpenOrderRules.requiredVersion(open);
           case OrderCommand.StartPurchase start -> 28;
           case RecordPaymentAttempt _, ConfirmExpiredOrder _ -> 29;
+          case OrderCommand.AdvanceOrderLink _ -> 31;
           case CorrectOrder correct -> 9;
           case RecordPayment payment -> payment.taken() != 0 ? 9 : payment.evenSecond() ? 5 : 3;
           case RecordRefund refund -> refund.payment().isEmpty() && refund.amount() == 0 ? 3 : 5;
@@ -87,6 +88,7 @@ final class OrderRules {
           new Outcome.OrderConfirmed(
               update(extend, annotationRules::extendReservation).reference(), 0);
       case RecordPaymentAttempt attempt -> recordAttempt(attempt);
+      case OrderCommand.AdvanceOrderLink advance -> annotationRules.advanceLink(advance, this);
       case ConfirmExpiredOrder late -> shard.bookingRules.confirmExpired(late);
       case RecordRefundFailure failure -> recordRefundFailure(failure);
     };
@@ -454,7 +456,7 @@ final class OrderRules {
     return event.objects.get(line.object());
   }
 
-  private OrderView requireOrder(OrderCommand command) {
+  OrderView requireOrder(OrderCommand command) {
     return shard.requireOrder(command);
   }
 

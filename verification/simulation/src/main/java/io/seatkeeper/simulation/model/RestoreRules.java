@@ -104,6 +104,16 @@ final class RestoreRules {
         Rejection.MALFORMED_COMMAND,
         "order");
     OrderView before = findExistingOrder(order);
+    if (before != null
+        && OrderAnnotationRules.rank(before.link()) > OrderAnnotationRules.rank(order.link())) {
+      order =
+          OrderAnnotationRules.withAnnotations(order, order.annotations().withLink(before.link()));
+    }
+    planReplacement(before, order, restored);
+  }
+
+  private void planReplacement(
+      @Nullable OrderView before, OrderView order, RestoredOrder restored) {
     if (before != null && before.withDeadline(shard.now).equals(order)) {
       return;
     }

@@ -2,12 +2,14 @@ package io.seatkeeper.simulation.workload;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.OrderCode;
+import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.ConfirmExpiredOrder;
 import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.RecordRefundFailure;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -73,5 +75,16 @@ final class OrderAnnotationCommandGenerator {
             ? "pay-" + order.reference()
             : random.oneOf("", "another", "x".repeat(129)),
         random.chance(90) ? "ideal" : random.oneOf("", "paypal"));
+  }
+
+  /** A reissue or an erased recipient; at times a stale or malformed one. */
+  Command advanceLink(int event, OrderView order) {
+    int generation = order.link().generation() + random.oneOf(1, 1, 1, 0, 0, 2, -1);
+    String hash = generation == 0 || random.onceIn(30) ? "" : random.oneOf("a", "b").repeat(32);
+    long seconds = order.openedWallMillis() / 1000 + random.oneOf(0, 0, 600);
+    return new AdvanceOrderLink(
+        event,
+        order.reference(),
+        new OrderLink(generation, hash, random.onceIn(30) ? -1 : seconds, random.chance(30)));
   }
 }

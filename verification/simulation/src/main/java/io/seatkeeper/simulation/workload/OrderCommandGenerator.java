@@ -239,6 +239,10 @@ final class OrderCommandGenerator {
                 : order.state() == OrderState.OPEN ? 12 : 3)) {
       return annotations.attemptOrLateConfirmation(event, order);
     }
+    if (VersionedFeature.ORDER_REISSUES.isEnabledAt(context.behaviourVersion())
+        && random.chance(4)) {
+      return annotations.advanceLink(event, order);
+    }
     boolean isStable = order.state() == OrderState.CAPTURED || order.isFree();
     if (random.chance(isStable || order.isCorrected() ? 45 : order.awaitsPayment() ? 12 : 4)) {
       return corrections.nextCommand(event, order);

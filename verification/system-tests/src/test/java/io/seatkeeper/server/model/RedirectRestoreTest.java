@@ -46,6 +46,9 @@ class RedirectRestoreTest {
   void shouldCancelOnlyItsOwnLostRedirectsOnceItIsPromoted() throws Exception {
     FullBackup backup = backUp();
     String own = redirect(shop().order("Stalls-A-1"));
+    Opened withToken = shop().order("Stalls-A-3");
+    String ownByToken =
+        redirect(withToken, (String) shop().getAsShop(withToken).json("returnToken"));
     // Stripe lists the newest first, so this one is decided before the other.
     String foreign = redirect(shop().order("Stalls-A-2"), "another-installations-key");
     cluster.restore(backup);
@@ -54,7 +57,7 @@ class RedirectRestoreTest {
 
     cluster.promote();
 
-    await(() -> !cluster.stripe.awaitsBuyer(own));
+    await(() -> !cluster.stripe.awaitsBuyer(own) && !cluster.stripe.awaitsBuyer(ownByToken));
     assertThat(cluster.stripe.awaitsBuyer(foreign)).isTrue();
   }
 

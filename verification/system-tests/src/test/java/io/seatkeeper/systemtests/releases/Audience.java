@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /** The part of the {@link Season} in which fans queue, answer questions and pass tickets on. */
 record Audience(Shop shop, TestMailServer smtp, JsonObject held) {
   private static final Pattern INVITATION =
-      Pattern.compile("/o/([^/\\s]+)/([^/\\s]+)/([\\d-]+)(?:#transfer=|\\?key=)([\\w-]+)");
+      Pattern.compile("/o/([^/\\s]+)/([^/\\s]+)/([\\d-]+)(?:#transfer=|[?#]key=)([\\w-]+)");
 
   private Api api() {
     return shop.api();

@@ -42,6 +42,8 @@ final class ExpectedDifferences {
     this.elapsedMillis = installation.time.millis() - manifest.restorePoint().toEpochMilli();
     int version = manifest.version();
     allowTimeToPass();
+    // Links have their key in the fragment since feature version 31.
+    allow(".*/(link|url)", d -> then(d).replace("?key=", "#key=").equals(now(d)));
     if (history != History.OPENED) {
       allowRestore();
     }

@@ -47,6 +47,10 @@ public final class EmailTexts {
     return text("mail.ticketsSubject").replace("{event}", event);
   }
 
+  public String reissuedNotice() {
+    return text("mail.reissued");
+  }
+
   public String ticketsIntro(String order) {
     return text("mail.tickets").replace("{order}", order);
   }

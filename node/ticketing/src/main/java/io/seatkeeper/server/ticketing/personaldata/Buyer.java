@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param told the order state that emails have reported to the buyer; null for none
  * @param checkout null if nothing was accepted or answered
  * @param network a short hash of the network from which the address was entered; null if staff did
+ * @param generation the link generation that this address is owed; null for the first
  */
 @Json
 public record Buyer(
@@ -33,10 +34,38 @@ public record Buyer(
     boolean unconfirmed,
     @Nullable NotifiedState told,
     @Nullable CheckoutRecord checkout,
-    @Nullable String network) {
+    @Nullable String network,
+    @Nullable Integer generation) {
   public Buyer {
     // Buyers that an earlier release has kept have none.
     mails = mails == null ? List.of() : List.copyOf(mails);
+  }
+
+  public Buyer(
+      String event,
+      String order,
+      String name,
+      String mail,
+      String language,
+      boolean bought,
+      List<BuyerMail> mails,
+      boolean unconfirmed,
+      @Nullable NotifiedState told,
+      @Nullable CheckoutRecord checkout,
+      @Nullable String network) {
+    this(
+        event,
+        order,
+        name,
+        mail,
+        language,
+        bought,
+        mails,
+        unconfirmed,
+        told,
+        checkout,
+        network,
+        null);
   }
 
   public CheckoutRecord checkoutOrNone() {
@@ -77,19 +106,42 @@ public record Buyer(
         unconfirmed,
         news == null ? told : news.inheritStarts(told),
         checkout,
-        network);
+        network,
+        generation);
   }
 
   /** A copy without some emails, and with the given notified state. */
   Buyer withoutMails(List<BuyerMail> gone, @Nullable NotifiedState known) {
     List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
     return new Buyer(
-        event, order, name, mail, language, bought, left, unconfirmed, known, checkout, network);
+        event,
+        order,
+        name,
+        mail,
+        language,
+        bought,
+        left,
+        unconfirmed,
+        known,
+        checkout,
+        network,
+        generation);
   }
 
   public Buyer withEvent(String other) {
     return new Buyer(
-        other, order, name, mail, language, bought, mails, unconfirmed, told, checkout, network);
+        other,
+        order,
+        name,
+        mail,
+        language,
+        bought,
+        mails,
+        unconfirmed,
+        told,
+        checkout,
+        network,
+        generation);
   }
 
   public Buyer withContact(String otherName, String otherMail) {
@@ -104,21 +156,75 @@ public record Buyer(
         unconfirmed,
         told,
         checkout,
-        network);
+        network,
+        generation);
   }
 
   public Buyer withMails(List<BuyerMail> others) {
     return new Buyer(
-        event, order, name, mail, language, bought, others, unconfirmed, told, checkout, network);
+        event,
+        order,
+        name,
+        mail,
+        language,
+        bought,
+        others,
+        unconfirmed,
+        told,
+        checkout,
+        network,
+        generation);
   }
 
   public Buyer asPaid() {
     return new Buyer(
-        event, order, name, mail, language, true, mails, unconfirmed, told, checkout, network);
+        event,
+        order,
+        name,
+        mail,
+        language,
+        true,
+        mails,
+        unconfirmed,
+        told,
+        checkout,
+        network,
+        generation);
   }
 
   public Buyer asConfirmed() {
     return new Buyer(
-        event, order, name, mail, language, bought, mails, false, told, checkout, network);
+        event,
+        order,
+        name,
+        mail,
+        language,
+        bought,
+        mails,
+        false,
+        told,
+        checkout,
+        network,
+        generation);
+  }
+
+  public int linkGeneration() {
+    return generation == null ? 0 : generation;
+  }
+
+  public Buyer withGeneration(int other) {
+    return new Buyer(
+        event,
+        order,
+        name,
+        mail,
+        language,
+        bought,
+        mails,
+        unconfirmed,
+        told,
+        checkout,
+        network,
+        other == 0 ? null : other);
   }
 }

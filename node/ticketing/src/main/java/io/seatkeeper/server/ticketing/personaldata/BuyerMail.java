@@ -31,6 +31,11 @@ public record BuyerMail(
   public static final String REFUSED = "refused";
   public static final String DROPPED = "dropped";
 
+  /** False for a held-back email, and for a first one that the mail server rejected. */
+  public boolean mayHaveArrived() {
+    return number > (state.equals(REFUSED) ? 1 : 0);
+  }
+
   /** Whether it did not reach the buyer, who may still need it. */
   public boolean isUndelivered() {
     return state.equals(REFUSED) || (state.equals(DROPPED) && !reason.isEmpty());

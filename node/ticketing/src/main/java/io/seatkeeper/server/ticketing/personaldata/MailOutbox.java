@@ -194,6 +194,10 @@ public final class MailOutbox {
       }
       return changes;
     }
+    if (!result.address.isEmpty() && !result.address.equalsIgnoreCase(stored.buyer().mail())) {
+      // The address was corrected meanwhile, and the new one has not had this email.
+      return List.of(dequeueChange(waiting));
+    }
     return List.of(
         PersonalDataStore.replaceBuyerChange(
             waiting.workspace, stored, stored.buyer().withMailResult(became, result.notifiedState)),

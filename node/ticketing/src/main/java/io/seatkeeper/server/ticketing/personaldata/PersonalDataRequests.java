@@ -83,7 +83,12 @@ public final class PersonalDataRequests {
       @ApiDoc(
               "Only in search results: true if the person was sent a ticket of the order, and is"
                   + " not its buyer.")
-          @Nullable Boolean recipient) {}
+          @Nullable Boolean recipient,
+      @ApiDoc(
+              "The order's new key, if this request has reissued the order by changing its"
+                  + " address.")
+          @Nullable String key,
+      @ApiDoc("The new address of the order's page, in the same case.") @Nullable String url) {}
 
   /** The details that an event's page requires of buyers. */
   @Json

@@ -2,10 +2,12 @@ package io.seatkeeper.server.ticketing.personaldata;
 
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.RecordGroup;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,9 @@ public final class TicketRecipientStore {
   public static final PersonalDataKind<Recipient> KIND =
       new PersonalDataKind<>(
           "transfer", Recipient.class, RecordGroup.inKey(0, 3), Location.CELL, OnGoLive.SKIP_SALES);
+
+  /** An acceptance that has not reached the order after this long has failed. */
+  private static final long ACCEPTING_MILLIS = 60_000;
 
   private final PersonalDataStore personalData;
 
@@ -54,6 +59,10 @@ public final class TicketRecipientStore {
       @Nullable String name) {
     public long transferId() {
       return HexFormat.fromHexDigitsToLong(id);
+    }
+
+    public boolean isAccepting(long nowMillis) {
+      return nowMillis - acceptedMillis < ACCEPTING_MILLIS;
     }
 
     public String nameOrEmpty() {
@@ -168,5 +177,18 @@ public final class TicketRecipientStore {
         record.revision(),
         record.endsWallMillis(),
         KIND.parse(record));
+  }
+
+  /** The changes that end invitations. */
+  public List<PersonalDataChange> erasureChanges(
+      List<StoredRecipient> invitations, TimeSource time) {
+    UndeliveredMails failures = new UndeliveredMails(personalData, time);
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (StoredRecipient each : invitations) {
+      changes.add(each.eraseChange());
+      changes.addAll(
+          failures.erasureChanges(each.workspace(), each.group(), each.recipient().outboxKey()));
+    }
+    return changes;
   }
 }

@@ -23,6 +23,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.imports.ImportedOrders.ImportedOrder;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
@@ -60,6 +61,7 @@ final class GuestBooker {
   private final OrderOperations operations;
   private final BuyerRetentionPolicy retention;
   private final NotificationService notifications;
+  private final OrderReissuer reissuer;
   private final SecureRandom random = new SecureRandom();
 
   GuestBooker(
@@ -77,6 +79,7 @@ final class GuestBooker {
     this.operations = operations;
     this.retention = retention;
     this.notifications = notifications;
+    this.reissuer = new OrderReissuer(orders, personalData, notifications, time);
   }
 
   /**
@@ -231,7 +234,7 @@ final class GuestBooker {
     var _ = operations.removePlaces(orders.find(event, imported.order.reference()), places);
   }
 
-  /** A new address has had no tickets yet, and gets them only on request. */
+  /** A new address has had no tickets yet, and gets them on request or with a reissue. */
   Buyer updatedBuyer(ImportedOrder imported, Buyer next) {
     boolean moved =
         !next.mail().equalsIgnoreCase(Objects.requireNonNull(imported.buyer).buyer().mail());
@@ -243,12 +246,12 @@ final class GuestBooker {
   void updateBuyer(EventMetadata event, ImportedOrder imported, Buyer next)
       throws InterruptedException {
     PersonalDataStore.StoredBuyer before = Objects.requireNonNull(imported.buyer);
-    personalData.saveBuyer(
-        event.workspace(),
-        event.group(),
-        before.revision(),
-        before.endsWallMillis(),
-        updatedBuyer(imported, next));
+    var _ =
+        reissuer.saveBuyer(
+            reissuer.complete(orders.find(event, imported.order.reference()), before),
+            before,
+            updatedBuyer(imported, next),
+            before.endsWallMillis());
   }
 
   void sendTickets(EventMetadata metadata, ImportedOrder imported) throws InterruptedException {

@@ -164,6 +164,8 @@ public final class ClusterRestore {
       throws IOException {
     BackupEvents restored = new BackupEvents(cluster.contents);
     BackupEvents later = new BackupEvents(end);
+    // First, so that an order that was only reissued is no later sale.
+    new Revocations(cluster, end.catalogue()).withdrawOrderLinks(restored, later);
     List<SaleDifference> differences = SaleDifference.between(restored, later);
     new Revocations(cluster, end.catalogue()).reapply();
     new LaterAnnouncements(cluster, end.catalogue()).addNotices(restored, later);

@@ -223,7 +223,8 @@ final class LaterEvents {
                 marks.tickets().changes().stream()
                     .map(change -> change.withEvent(restoredNumber(change.event())))
                     .toList()),
-            marks.attempt()));
+            marks.attempt(),
+            marks.link()));
   }
 
   private OrderCorrectionHistory renumberEvents(OrderCorrectionHistory corrections) {

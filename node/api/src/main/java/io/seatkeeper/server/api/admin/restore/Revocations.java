@@ -6,7 +6,10 @@ import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.workspace.WorkspaceKey;
@@ -15,6 +18,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.admin.setup.RestoredConnections;
 import io.seatkeeper.server.api.admin.staff.RestoredStaff;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
@@ -44,6 +48,33 @@ record Revocations(OfflineCluster cluster, ShardView later) {
       } else {
         revokeKeys(restored, end);
         revokeIntegrationSecrets(end.workspace());
+      }
+    }
+  }
+
+  /** Repeats the reissues of orders. An order that the restore point lacks keeps its later link. */
+  void withdrawOrderLinks(BackupEvents restored, BackupEvents laterEvents) throws IOException {
+    for (LocatedEvent end : laterEvents.all()) {
+      LocatedEvent start = restored.find(end.event().event());
+      if (start == null || start.isSameAs(end)) {
+        continue;
+      }
+      for (OrderView after : end.orders().get()) {
+        OrderView before =
+            after.link().equals(OrderLink.ORIGINAL)
+                ? null
+                : start.shard().order(end.event().event(), after.reference());
+        if (before != null
+            && after.link().supersedes(before.link())
+            && (start.log().isEmpty()
+                || cluster.tryApply(
+                        start.log(),
+                        new AdvanceOrderLink(end.event().event(), after.reference(), after.link()))
+                    instanceof Refused)) {
+          cluster.notices.add(
+              "The order %s was reissued after the restore point, but its earlier link works again."
+                  .formatted(after.reference()));
+        }
       }
     }
   }

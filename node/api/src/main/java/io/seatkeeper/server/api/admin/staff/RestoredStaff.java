@@ -126,6 +126,10 @@ public final class RestoredStaff {
     if (before == null && end == null && wasInvited(account)) {
       return withoutLaterLink(account);
     }
+    if (before != null && end == null && !account.isActive()) {
+      // Its second factor was reset, which ended its password and its grant.
+      end = new Grant(account.id(), account.role(), account.generation(), null);
+    }
     if (before == null || end == null) {
       addNotice(
           account,

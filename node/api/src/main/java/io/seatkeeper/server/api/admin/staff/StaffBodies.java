@@ -38,7 +38,9 @@ public final class StaffBodies {
   @Json
   @ApiDoc
   public record Reinvitation(
-      @ApiDoc("Whether to also remove the second factor and recovery codes, as after a lost phone.")
+      @ApiDoc(
+              "Whether to also remove the password, second factor and recovery codes, as after a"
+                  + " lost phone.")
           @Nullable Boolean resetSecondFactor) {}
 
   /** A link that sets a password. */

@@ -159,7 +159,8 @@ final class StaffEndpoints {
             ? stored
                 .account()
                 .withSecondFactor(SecondFactor.NONE)
-                .withSessionsEnded(null)
+                // Otherwise the password alone would open an account that needed two factors.
+                .withPassword("")
                 .withChangeTime(time.millis())
             : stored.account());
   }

@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderBodies;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -71,6 +72,7 @@ public final class BuyerEndpoints {
   private final CheckoutForm form;
   private final CheckoutGuard checkoutGuard;
   private final MarketingConsents consents;
+  private final OrderReissuer reissuer;
 
   public BuyerEndpoints(
       OrderService orders,
@@ -80,7 +82,9 @@ public final class BuyerEndpoints {
       CheckoutForm form,
       CheckoutGuard checkoutGuard,
       MarketingConsents consents,
-      MailGuard mailGuard) {
+      MailGuard mailGuard,
+      OrderReissuer reissuer) {
+    this.reissuer = reissuer;
     this.orders = orders;
     this.personalData = personalData;
     this.retention = retention;
@@ -136,8 +140,8 @@ public final class BuyerEndpoints {
 
   private ApiResponse read(Exchange exchange) {
     String order = OrderEndpoints.pathReference(exchange);
-    return buyerResponse(
-        exchange, authoriseAndLocate(exchange, order, exchange.query("key")), order);
+    return ApiResponse.json(
+        200, readBuyer(exchange, authoriseAndLocate(exchange, order, exchange.linkKey()), order));
   }
 
   private record BuyerLocation(String workspace, String group, String event) {
@@ -181,8 +185,31 @@ public final class BuyerEndpoints {
     EventMetadata event = orders.findEvent(exchange, order);
     orders.authorise(event, order, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
+    int generation = orders.find(event, order).order().link().generation();
     update(exchange, event, order, body);
-    return buyerResponse(exchange, BuyerLocation.of(event), order);
+    KeptBuyer buyer = readBuyer(exchange, BuyerLocation.of(event), order);
+    LoadedOrder now = orders.find(event, order);
+    return ApiResponse.json(
+        200,
+        now.order().link().generation() == generation
+            ? buyer
+            : withNewLink(buyer, now.toBody(exchange, false)));
+  }
+
+  private static KeptBuyer withNewLink(KeptBuyer buyer, OrderBodies.Order order) {
+    return new KeptBuyer(
+        buyer.event(),
+        buyer.order(),
+        buyer.name(),
+        buyer.mail(),
+        buyer.language(),
+        buyer.keptUntil(),
+        buyer.mails(),
+        buyer.checkout(),
+        buyer.marketingConsentAt(),
+        null,
+        order.key(),
+        order.url());
   }
 
   /** Stores an authorised caller's details, which can also come with a payment. */
@@ -202,14 +229,14 @@ public final class BuyerEndpoints {
   /** Returns whether the order has a buyer now. */
   private boolean save(Exchange exchange, NewBuyer body, EventMetadata event, String order)
       throws InterruptedException {
-    LoadedOrder found = orders.find(event, order);
+    StoredBuyer before = personalData.buyer(event.workspace(), event.group(), order);
+    LoadedOrder found = reissuer.complete(orders.find(event, order), before);
     String name = NormalizedText.stripInvisible(stripOrEmpty(body.name()));
     String mail = MailAddress.parseOptional(stripOrEmpty(body.mail()), "/mail");
     if (NormalizedText.hasControls(name)) {
       throw Problems.invalidValue(
           "/name", "Enter the name on one line, without control characters.");
     }
-    StoredBuyer before = personalData.buyer(event.workspace(), event.group(), order);
     boolean anonymous = name.isEmpty() && mail.isEmpty();
     CheckoutRecord checkout =
         form.applyRequest(
@@ -239,12 +266,7 @@ public final class BuyerEndpoints {
             before == null ? null : before.buyer().told(),
             checkout.equals(CheckoutRecord.NONE) ? null : checkout,
             mailGuard.networkOf(exchange));
-    personalData.saveBuyer(
-        event.workspace(),
-        event.group(),
-        before == null ? 0 : before.revision(),
-        retention.endWallMillis(found, bought),
-        buyer);
+    var _ = reissuer.saveBuyer(found, before, buyer, retention.endWallMillis(found, bought));
     consents.update(event, buyer, body.marketingConsent(), byBuyer);
     recipients.updateBuyerAddress(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.
@@ -281,6 +303,7 @@ public final class BuyerEndpoints {
   private void eraseBuyer(BuyerLocation location, String order) throws InterruptedException {
     StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
     if (kept != null) {
+      reissuer.beforeErasure(location.workspace, kept);
       checkoutGuard.erasePurchases(location.workspace, order, kept.buyer().mail());
     }
     personalData.eraseBuyer(location.workspace, location.group, order);
@@ -308,7 +331,11 @@ public final class BuyerEndpoints {
 
   private ApiResponse erasePerson(Exchange exchange) throws InterruptedException {
     String mail = exchange.body(Person.class).mail();
-    int records = personalData.eraseByAddress(exchange.credential().workspace(), mail);
+    String workspace = exchange.credential().workspace();
+    for (StoredBuyer buyer : personalData.index().buyersWithAddress(workspace, mail)) {
+      reissuer.beforeErasure(workspace, buyer);
+    }
+    int records = personalData.eraseByAddress(workspace, mail);
     return ApiResponse.json(200, new Forgotten(records));
   }
 
@@ -322,15 +349,17 @@ public final class BuyerEndpoints {
     return ApiResponse.json(200, rule);
   }
 
-  private ApiResponse buyerResponse(Exchange exchange, BuyerLocation location, String order) {
+  private KeptBuyer readBuyer(Exchange exchange, BuyerLocation location, String order) {
     Credential credential = exchange.credentialOrNull();
     boolean shop = credential != null && credential.secret() && notifications.isMailEnabled();
     StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
-    KeptBuyer document =
-        kept == null
-            ? new KeptBuyer(location.event, order, "", "", "", null, null, null, null, null)
-            : toBuyerBody(location.workspace, kept, shop);
-    return ApiResponse.json(200, document);
+    if (kept == null) {
+      return new KeptBuyer(
+          location.event, order, "", "", "", null, null, null, null, null, null, null);
+    }
+    // The record is ahead of the order during a reissue.
+    OrderService.requireGeneration(location.group, order, kept.buyer().linkGeneration());
+    return toBuyerBody(location.workspace, kept, shop);
   }
 
   private KeptBuyer toBuyerBody(String workspace, StoredBuyer kept, boolean shop) {
@@ -347,6 +376,8 @@ public final class BuyerEndpoints {
         shop ? buyer.mails() : null,
         buyer.checkout(),
         consents.givenAt(workspace, kept.group(), buyer.order()),
+        null,
+        null,
         null);
   }
 
@@ -362,7 +393,9 @@ public final class BuyerEndpoints {
         null,
         null,
         null,
-        true);
+        true,
+        null,
+        null);
   }
 
   /** Returns the end of a retention period in ISO 8601; null if it never ends. */

@@ -16,6 +16,8 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The routes and tasks for buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {
+  private final OrderReissuer reissuer;
+
   public BuyersFeature(
       ApiContext context,
       OrderService orders,
@@ -29,6 +31,7 @@ public final class BuyersFeature extends ApiFeature {
       CheckoutGuard checkoutGuard,
       MarketingConsents consents) {
     PersonalDataStore personalData = context.personalData();
+    reissuer = new OrderReissuer(orders, personalData, notifications, context.time());
     BuyerEndpoints buyers =
         new BuyerEndpoints(
             orders,
@@ -38,7 +41,8 @@ public final class BuyersFeature extends ApiFeature {
             checkoutForm,
             checkoutGuard,
             consents,
-            mailGuard);
+            mailGuard,
+            reissuer);
     addRoutes(buyers.routes());
     checkoutGuard.setBuyerWriter(buyers::update);
     addRoutes(new EmailVerificationEndpoint(orders, personalData, notifications).route());
@@ -59,5 +63,9 @@ public final class BuyersFeature extends ApiFeature {
                 context.cells().moves(),
                 context.background())
             ::start);
+  }
+
+  public OrderReissuer reissuer() {
+    return reissuer;
   }
 }

@@ -142,6 +142,8 @@ final class ChangeMapper {
             case OFFER_RETURN -> "order.return-offered";
             case WITHDRAW_RETURN, EXPIRE_RETURN -> "order.return-withdrawn";
             case TRANSFER -> "order.ticket-transferred";
+            case REISSUE -> "order.changed";
+            case ERASE_RECIPIENT -> "";
             case NONE, RESELL, END_BY_RESALE, NUMBER ->
                 "order."
                     + (isStateUnchanged(shard, order) ? "changed" : orderTypeSuffix(order.state()));

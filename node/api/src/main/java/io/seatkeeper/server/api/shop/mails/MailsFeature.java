@@ -8,6 +8,7 @@ import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderLinks;
 import io.seatkeeper.server.api.shop.orders.OrderSearch;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
@@ -103,7 +104,8 @@ public final class MailsFeature extends ApiFeature {
                     messages,
                     contactMails,
                     mailGuard,
-                    context.restores()));
+                    context.restores(),
+                    new OrderLinks(orders, personalData, context.time())));
     BackgroundBudget.Share budget = context.background().newShare("mail");
     MailWorker worker =
         new MailWorker(

@@ -44,7 +44,7 @@ public final class NotificationService {
   static final String CONFIRMATION = "confirmation";
   static final String TRANSFERRED = "transferred";
   static final String NOT_RESOLD = "not-resold";
-  static final String ORDERS = "orders";
+  public static final String ORDERS = "orders";
 
   /** An older change is not announced: it may be from before an upgrade added its email. */
   public static final Duration MAX_NOTICE_AGE = Duration.ofDays(7);
@@ -160,6 +160,31 @@ public final class NotificationService {
   /** Queues the ticket email, even if it was held back. */
   public void sendTickets(LoadedOrder found) throws InterruptedException {
     var _ = queueForOrder(found, TICKETS, 1);
+  }
+
+  /** Records a reissue with the order's buyer, together with the email that has the new link. */
+  public void queueReissue(LoadedOrder found, int generation) throws InterruptedException {
+    String workspace = found.event().workspace();
+    personalData.catchUp(workspace);
+    for (StoredBuyer kept = buyerOf(found);
+        kept != null && kept.buyer().linkGeneration() < generation;
+        kept = buyerOf(found)) {
+      StoredBuyer next =
+          new StoredBuyer(
+              kept.group(),
+              kept.revision(),
+              kept.endsWallMillis(),
+              kept.buyer().withGeneration(generation));
+      OrderNotificationRule.DueMail due =
+          isMailEnabled() ? OrderNotificationRule.reissueMail(found.order(), kept.buyer()) : null;
+      if (outbox.enqueue(
+          List.of(
+              due == null
+                  ? new Addition(workspace, next, List.of())
+                  : outboxAddition(found, next, due.kind(), due.number())))) {
+        return;
+      }
+    }
   }
 
   private @Nullable StoredBuyer buyerOf(LoadedOrder found) {

@@ -6,6 +6,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderLinks;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
@@ -25,6 +26,7 @@ import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** Composes emails about orders from their state at the time of sending. */
@@ -48,6 +50,7 @@ public final class OrderEmailComposer {
   private final EmailBranding branding;
   private final EventMessages messages;
   private final Restores restores;
+  private final OrderLinks links;
   private final ContactMails contacts;
 
   public OrderEmailComposer(
@@ -63,7 +66,9 @@ public final class OrderEmailComposer {
       EventMessages messages,
       ContactMails contacts,
       MailGuard mailGuard,
-      Restores restores) {
+      Restores restores,
+      OrderLinks links) {
+    this.links = links;
     this.orders = orders;
     this.personalData = personalData;
     this.texts = texts;
@@ -123,6 +128,15 @@ public final class OrderEmailComposer {
 
   /** Returns null if the email is no longer needed. */
   @Nullable EmailMessage compose(Waiting waiting) {
+    try {
+      return composeBranded(waiting);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      throw new CancellationException("The node is stopping.");
+    }
+  }
+
+  private @Nullable EmailMessage composeBranded(Waiting waiting) throws InterruptedException {
     EmailMessage email =
         ContactMails.isToContact(waiting)
             ? contacts.compose(waiting, settings)
@@ -133,7 +147,7 @@ public final class OrderEmailComposer {
     return email;
   }
 
-  private @Nullable EmailMessage composeForBuyer(Waiting waiting) {
+  private @Nullable EmailMessage composeForBuyer(Waiting waiting) throws InterruptedException {
     QueuedEmail queuedEmail = waiting.mail();
     StoredBuyer kept =
         personalData.buyer(waiting.workspace(), waiting.group(), queuedEmail.order());
@@ -142,13 +156,35 @@ public final class OrderEmailComposer {
     }
     Buyer buyer = kept.buyer();
     if (queuedEmail.kind().equals(NotificationService.ORDERS)) {
-      return linksEmail.compose(waiting, buyer, keys -> messageId(waiting, keys));
+      return linksEmail.compose(waiting, buyer, keys -> messageId(waiting, keys, 0));
     }
     OrderService.LoadedOrder found = findOrder(waiting.workspace(), queuedEmail);
     boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
     if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
       return null;
     }
+    int generation = found.order().link().generation();
+    if (generation < buyer.linkGeneration()) {
+      var _ = links.advanceTo(found, buyer.linkGeneration());
+      return composeForBuyer(waiting);
+    }
+    EmailMessage email = composeAboutOrder(waiting, found, buyer);
+    return isStillAddressee(waiting, buyer, generation) ? email : composeForBuyer(waiting);
+  }
+
+  /**
+   * The order and its buyer are in different logs, and a new link must not go to an old address.
+   */
+  private boolean isStillAddressee(Waiting waiting, Buyer buyer, int generation)
+      throws InterruptedException {
+    OrderService.LoadedOrder now = findOrder(waiting.workspace(), waiting.mail());
+    return now == null
+        || (now.order().link().generation() == generation && links.isAddressee(now.order(), buyer));
+  }
+
+  private @Nullable EmailMessage composeAboutOrder(
+      Waiting waiting, OrderService.LoadedOrder found, Buyer buyer) {
+    QueuedEmail queuedEmail = waiting.mail();
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EmailDraft draft =
         switch (queuedEmail.kind()) {
@@ -169,7 +205,7 @@ public final class OrderEmailComposer {
       return null;
     }
     return new EmailMessage(
-        messageId(waiting, found.keys()),
+        messageId(waiting, found.keys(), found.order().link().generation()),
         buyer.mail(),
         draft.subject(),
         draft.text(),
@@ -201,14 +237,18 @@ public final class OrderEmailComposer {
   }
 
   /**
-   * Stable across retries, so that mail clients show the email once. Differs after a restore, which
-   * can reuse a number.
+   * Stable across retries, so that mail clients show the email once. Differs after a restore or a
+   * reissue, which can reuse a number.
    */
-  private String messageId(Waiting waiting, OrderKeys keys) {
+  private String messageId(Waiting waiting, OrderKeys keys, int generation) {
     QueuedEmail queuedEmail = waiting.mail();
     int series = restores.seriesAt(queuedEmail.since());
     String name =
-        queuedEmail.kind() + "/" + queuedEmail.number() + (series == 0 ? "" : "/" + series);
+        queuedEmail.kind()
+            + "/"
+            + queuedEmail.number()
+            + (series == 0 ? "" : "/" + series)
+            + (generation == 0 ? "" : "/reissue-" + generation);
     String domain = settings.from().substring(settings.from().lastIndexOf('@') + 1);
     return keys.mailId(waiting.group(), queuedEmail.order(), name) + "@" + domain;
   }
@@ -231,7 +271,7 @@ public final class OrderEmailComposer {
     Order document = found.toBody(settings.pages());
     String code = found.keys().mailCode(found.event().group(), order.reference(), buyer.mail());
     // In the URL fragment, the code is not logged, and link scanners cannot confirm with it.
-    String page = document.url() + "#mail=" + code;
+    String page = document.url() + "&mail=" + code;
     EmailBody body =
         new EmailBody()
             .title(document.eventName())

@@ -7,9 +7,9 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.orders.OrderLinks;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
-import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -19,6 +19,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +50,7 @@ public final class OrderLinkRecovery {
   private final PersonalDataStore personalData;
   private final MailOutbox outbox;
   private final ContactMails contacts;
+  private final OrderLinks links;
 
   /** The time of each pending request, by address. */
   private final Map<String, Long> pending = new ConcurrentHashMap<>();
@@ -66,6 +68,7 @@ public final class OrderLinkRecovery {
     this.outbox = outbox;
     this.contacts = contacts;
     this.time = time;
+    this.links = new OrderLinks(orders, personalData, time);
   }
 
   /** An order with a link that its buyer may need. */
@@ -127,26 +130,31 @@ public final class OrderLinkRecovery {
   }
 
   /** The orders of an address, the newest first. */
-  List<RecoveredOrder> ordersOfAddress(String workspace, String address) {
+  List<RecoveredOrder> ordersOfAddress(String workspace, String address)
+      throws InterruptedException {
     return ordersOfBuyers(workspace, personalData.index().buyersWithAddress(workspace, address));
   }
 
-  private List<RecoveredOrder> ordersOfBuyers(String workspace, List<StoredBuyer> buyers) {
-    OrderKeys keys = orders.keysOf(shards.catalogue(), workspace);
-    return buyers.stream()
-        .map(kept -> findBoughtOrder(keys, kept))
-        .flatMap(Optional::stream)
+  private List<RecoveredOrder> ordersOfBuyers(String workspace, List<StoredBuyer> buyers)
+      throws InterruptedException {
+    List<RecoveredOrder> found = new ArrayList<>();
+    for (StoredBuyer kept : buyers) {
+      RecoveredOrder order = findBoughtOrder(workspace, kept).orElse(null);
+      if (order != null && links.isAddressee(order.access.order(), kept.buyer())) {
+        found.add(order);
+      }
+    }
+    return found.stream()
         .sorted(Comparator.comparingLong(lost -> -lost.access.order().openedWallMillis()))
         .limit(MAX_LINKS)
         .toList();
   }
 
   /** Empty if the order was purged, or never bought. */
-  private Optional<RecoveredOrder> findBoughtOrder(OrderKeys keys, StoredBuyer kept) {
+  private Optional<RecoveredOrder> findBoughtOrder(String workspace, StoredBuyer kept) {
     Buyer buyer = kept.buyer();
     try {
-      String key = keys.orderKey(kept.group(), buyer.order());
-      AuthorisedOrder shown = orders.findAuthorised(buyer.event(), buyer.order(), null, key);
+      AuthorisedOrder shown = orders.findForBuyer(workspace, buyer.event(), buyer.order());
       return isBought(shown.order().state(), buyer)
           ? Optional.of(new RecoveredOrder(kept, shown))
           : Optional.empty();

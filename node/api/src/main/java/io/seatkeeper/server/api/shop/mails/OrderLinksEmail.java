@@ -40,7 +40,8 @@ public final class OrderLinksEmail {
 
   /** Returns null if the address has no orders any more. */
   @Nullable EmailMessage compose(
-      Waiting waiting, Buyer buyer, Function<OrderKeys, String> messageId) {
+      Waiting waiting, Buyer buyer, Function<OrderKeys, String> messageId)
+      throws InterruptedException {
     List<RecoveredOrder> orders = linkRecovery.ordersOfAddress(waiting.workspace(), buyer.mail());
     if (orders.isEmpty()) {
       return null;
@@ -83,7 +84,7 @@ public final class OrderLinksEmail {
     Buyer buyer = lost.stored().buyer();
     return OrderNotificationRule.awaitsConfirmation(lost.access().order(), buyer)
         ? order.url()
-            + "#mail="
+            + "&mail="
             + lost.access().keys().mailCode(lost.stored().group(), order.order(), buyer.mail())
         : order.url();
   }

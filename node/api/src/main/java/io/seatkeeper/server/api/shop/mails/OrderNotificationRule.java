@@ -54,6 +54,23 @@ final class OrderNotificationRule {
         : null;
   }
 
+  /** The email that replaces a withdrawn link; null if the buyer has nothing to show or pay. */
+  static @Nullable DueMail reissueMail(OrderView order, Buyer buyer) {
+    if (buyer.mail().isEmpty()
+        || NotificationService.areTicketsHeldBack(buyer)
+        || !(isReserved(order) || TicketEligibility.hasTickets(order))) {
+      return null;
+    }
+    String kind =
+        isReserved(order)
+            ? NotificationService.RESERVATION
+            : awaitsConfirmation(order, buyer)
+                ? NotificationService.CONFIRMATION
+                : NotificationService.TICKETS;
+    BuyerMail before = buyer.latestMail(kind);
+    return new DueMail(kind, before == null ? 1 : before.number() + 1);
+  }
+
   /** The first mail of a kind, or another one with news once the last was sent. */
   private static @Nullable DueMail nextMailOfKind(Buyer buyer, String kind, boolean news) {
     BuyerMail before = buyer.latestMail(kind);

@@ -218,6 +218,7 @@ final class TicketEmails {
 
     EmailDraft draftTickets() {
       body.paragraph(words.ticketsIntro(orderTickets.order()));
+      body.paragraph(found.order().link().generation() == 0 ? "" : words.reissuedNotice());
       Buffer pdf = renderPdf();
       body.paragraph(pdf == null ? "" : words.pdfAttachedNote());
       shows.forEach(

@@ -129,7 +129,11 @@ public final class OrderBodies {
       @ApiDoc(
               "The utm_* and ref parameters of the link that brought the buyer; absent if there are"
                   + " none. Secret key only.")
-          @Nullable Map<String, String> source) {
+          @Nullable Map<String, String> source,
+      @ApiDoc(
+              "Only while the order is open: put it into a payment's return URL in place of the"
+                  + " key. It shows only the payment's result.")
+          @Nullable String returnToken) {
     public Order withApproval(@Nullable String secret) {
       return withPaymentStatus(secret, paymentLine);
     }
@@ -174,7 +178,8 @@ public final class OrderBodies {
           basket,
           line,
           paymentMethod,
-          source);
+          source,
+          returnToken);
     }
   }
 
@@ -413,4 +418,14 @@ public final class OrderBodies {
       @ApiDoc("Goodwill refunds, without returned places, in minor units.") long allowance,
       @ApiDoc("The total captured for the order, in minor units.") long paid,
       @ApiDoc("The amount that the buyer still owes, in minor units.") long owed) {}
+
+  /** What a return token shows of an order. */
+  @Json
+  @ResponseSchema
+  record PaymentResult(
+      @ApiDoc("The order's reference.") String order,
+      @ApiDoc("The event's key.") String event,
+      @ApiDoc("The event's name.") String eventName,
+      @ApiDoc("The order's state.") String state,
+      @Nullable UsedPaymentMethod paymentMethod) {}
 }

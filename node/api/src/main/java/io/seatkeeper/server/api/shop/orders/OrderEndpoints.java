@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
+import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -20,6 +21,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.NewOrder;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.PaymentResult;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -28,10 +30,15 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 /** The buyer's endpoints for orders: open one with a hold token, read it, or cancel it. */
 public final class OrderEndpoints {
+  /** A buyer may still be at the bank when the order's deadline passes. */
+  private static final Duration RETURN_TOKEN_GRACE = Duration.ofHours(1);
 
   private final OrderService orderService;
   private final OrderOpener opener;
@@ -64,6 +71,11 @@ public final class OrderEndpoints {
             .query("key")
             .returning(200, Order.class)
             .handle(this::read),
+        Route.get("/v1/events/{event}/orders/{order}/result", ORDER, OPEN)
+            .with(NEEDS_LINK_KEY)
+            .query("key")
+            .returning(200, PaymentResult.class)
+            .handle(this::readResult),
         Route.post("/v1/events/{event}/orders/{order}/cancellation", ORDER, PUBLIC)
             .allowing(BOX_OFFICE)
             .with(NEEDS_LINK_KEY, RETURNS_TOKEN)
@@ -96,6 +108,31 @@ public final class OrderEndpoints {
     Order order = orderService.readOrderBody(exchange, reference);
     operations.refreshPayment(order);
     return ApiResponse.json(200, paymentQueueStatus.withPosition(exchange.param("event"), order));
+  }
+
+  private ApiResponse readResult(Exchange exchange) {
+    String reference = pathReference(exchange);
+    EventMetadata event = orderService.findEvent(exchange, reference);
+    String token = Objects.requireNonNullElse(exchange.linkKey(), "");
+    OrderService.LoadedOrder found =
+        orderService.keysOf(event).isReturnToken(event.group(), reference, token)
+            ? orderService.find(event, reference)
+            : null;
+    if (found == null
+        || found.logMillis() - found.order().payByLogMillis() > RETURN_TOKEN_GRACE.toMillis()) {
+      throw Problem.of(
+              ProblemCode.ORDER_KEY_NEEDED,
+              "Send the order's returnToken, which ends an hour after the payment deadline. After"
+                  + " that, read the order with its key.")
+          .withField("key")
+          .toException();
+    }
+    Order order = found.toBody(exchange, false);
+    operations.refreshPayment(order);
+    return ApiResponse.json(
+        200,
+        new PaymentResult(
+            order.order(), order.event(), order.eventName(), order.state(), order.paymentMethod()));
   }
 
   private ApiResponse cancel(Exchange exchange) throws InterruptedException {

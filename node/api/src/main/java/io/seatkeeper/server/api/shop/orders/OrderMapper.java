@@ -120,7 +120,7 @@ public final class OrderMapper {
       OrderView order, OrderKeys keys, long logMillis, boolean secret, String origin) {
     EventInfo first = primaryEvent(order);
     String event = first == null ? "" : first.key;
-    String key = Secret.ORDER_KEY.redactIfHidden(keys.orderKey(order.group(), order.reference()));
+    String key = Secret.ORDER_KEY.redactIfHidden(keys.orderKey(order));
     boolean open = order.state() == OrderState.OPEN;
     String link = pagePath(event, order.reference(), key);
     ShopNote note = secret ? order.annotations().note() : ShopNote.NONE;
@@ -171,7 +171,8 @@ public final class OrderMapper {
         note.basket().isEmpty() ? null : note.basket(),
         null,
         paymentMethod(order),
-        note.source().isEmpty() ? null : OrderSource.decode(note.source()).parameters());
+        note.source().isEmpty() ? null : OrderSource.decode(note.source()).parameters(),
+        open && !key.isEmpty() ? keys.returnToken(order.group(), order.reference()) : null);
   }
 
   private static @Nullable UsedPaymentMethod paymentMethod(OrderView order) {
@@ -271,8 +272,9 @@ public final class OrderMapper {
     return appendKey(pagePath(event, reference), key);
   }
 
+  /** Browsers do not send the fragment, so no access log has it. */
   public static String appendKey(String path, String key) {
-    return key.isEmpty() ? path : path + "?key=" + key;
+    return key.isEmpty() ? path : path + "#key=" + key;
   }
 
   /** The path of an order's page, without its key. */

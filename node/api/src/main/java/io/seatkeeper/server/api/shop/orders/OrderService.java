@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
@@ -34,8 +35,10 @@ import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -179,14 +182,59 @@ public final class OrderService {
       event.checkAccess(credential);
     }
     boolean secret = credential != null && credential.secret();
-    boolean open = shown != null && keysOf(event).isOrderKey(event.group(), reference, shown);
+    boolean open =
+        shown != null
+            && opens(
+                event,
+                reference,
+                link -> keysOf(event).isOrderKey(event.group(), reference, link, shown));
     if (open) {
       CurrentApiKey.grantBuyerView();
     }
     if (open || (secret && shown == null)) {
       return secret;
     }
-    throw Problem.of(
+    throw keyNeeded();
+  }
+
+  /**
+   * Whether a presented key belongs to an order's current link. If so, the request sees the order
+   * only for as long as that link lasts.
+   */
+  public boolean opens(EventMetadata event, String reference, Predicate<OrderLink> isKeyOf) {
+    OrderView order = lookUpInShard(event, reference).order;
+    OrderLink link = order == null ? lookUpMoved(event, reference) : order.link();
+    if (!isKeyOf.test(link)) {
+      // Another node may have just reissued the order. Only a real key is worth the wait.
+      if (!isKeyOf.test(new OrderLink(link.generation() + 1, "", 0, false))) {
+        return false;
+      }
+      link = findLatest(event, reference).order.link();
+      if (!isKeyOf.test(link)) {
+        return false;
+      }
+    }
+    CurrentApiKey.grantGeneration(event.group(), reference, link.generation());
+    return true;
+  }
+
+  private OrderLink lookUpMoved(EventMetadata event, String reference) {
+    return lookUpInShard(event, reference).group == GroupState.ACTIVE
+        ? OrderLink.ORIGINAL
+        : Optional.ofNullable(findOrNull(event.workspace(), event.key(), reference))
+            .map(found -> found.order.link())
+            .orElse(OrderLink.ORIGINAL);
+  }
+
+  /** Rejects a request whose key was withdrawn after it was checked. */
+  public static void requireGeneration(String group, String reference, int generation) {
+    if (CurrentApiKey.hasEarlierGeneration(group, reference, generation)) {
+      throw keyNeeded();
+    }
+  }
+
+  private static ProblemException keyNeeded() {
+    return Problem.of(
             ProblemCode.ORDER_KEY_NEEDED,
             "The order key is required. Take it from the order's link or from the response that"
                 + " opened the order, and send it as key. A shop needs only its secret key.")
@@ -228,7 +276,7 @@ public final class OrderService {
     EventMetadata known = events.findOrNull(WorkspaceScope.any(), event);
     Credential credential =
         known == null ? exchange.credentialOrNull() : exchange.credentialFor(known.workspace());
-    return findAuthorised(event, reference, credential, exchange.query("key"));
+    return findAuthorised(event, reference, credential, exchange.linkKey());
   }
 
   /**
@@ -259,6 +307,37 @@ public final class OrderService {
     }
   }
 
+  /** Finds an order for an email to its buyer, even if its event was deleted. */
+  public AuthorisedOrder findForBuyer(String workspace, String eventKey, String reference) {
+    LoadedOrder found = findOrNull(workspace, eventKey, reference);
+    if (found != null) {
+      return new AuthorisedOrder(
+          workspace,
+          found.event.shard(),
+          found.order,
+          found.keys,
+          found.mapper,
+          found.logMillis,
+          false);
+    }
+    return archive.findDeleted(WorkspaceScope.of(workspace), eventKey).stream()
+        .flatMap(event -> Stream.ofNullable(event.order(reference)))
+        .findFirst()
+        .map(order -> ofPurgedEvent(order, false))
+        .orElseThrow(() -> Problem.of(Rejection.ORDER_UNKNOWN, reference).toException());
+  }
+
+  private AuthorisedOrder ofPurgedEvent(OrderView order, boolean secret) {
+    return new AuthorisedOrder(
+        order.workspace(),
+        null,
+        order,
+        keysOf(shards.catalogue(), order.workspace()),
+        new OrderMapper(archive, null),
+        order.payByLogMillis(),
+        secret);
+  }
+
   private @Nullable AuthorisedOrder findInDeletedEvents(
       String eventKey, String reference, @Nullable Credential credential, @Nullable String shown) {
     for (EventArchive.PastEvent event : archive.findDeleted(WorkspaceScope.any(), eventKey)) {
@@ -266,18 +345,13 @@ public final class OrderService {
       OrderKeys itsKeys = keysOf(shards.catalogue(), workspace);
       boolean secret =
           credential != null && credential.secret() && credential.workspace().equals(workspace);
-      boolean permitted =
-          shown == null
-              ? secret
-              : itsKeys.isOrderKey(EventDirectory.groupOf(event.name().key()), reference, shown);
-      OrderView order = permitted ? event.order(reference) : null;
-      if (order != null) {
+      OrderView order = shown != null || secret ? event.order(reference) : null;
+      if (order != null
+          && (shown == null || itsKeys.isOrderKey(order.group(), reference, order.link(), shown))) {
         if (shown != null) {
           CurrentApiKey.grantBuyerView();
         }
-        OrderMapper mapper = new OrderMapper(archive, null);
-        return new AuthorisedOrder(
-            workspace, null, order, itsKeys, mapper, order.payByLogMillis(), secret);
+        return ofPurgedEvent(order, secret);
       }
     }
     return null;
@@ -309,6 +383,7 @@ public final class OrderService {
   }
 
   private LoadedOrder toLoadedOrder(EventMetadata event, OrderView order) {
+    requireGeneration(order.group(), order.reference(), order.link().generation());
     return new LoadedOrder(
         event,
         order,

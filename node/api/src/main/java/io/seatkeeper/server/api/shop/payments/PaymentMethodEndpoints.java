@@ -139,7 +139,7 @@ public final class PaymentMethodEndpoints {
   private ApiResponse readInstructions(Exchange exchange) {
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata metadata = orderService.events().find(exchange);
-    orderService.authorise(metadata, reference, exchange, exchange.query("key"));
+    orderService.authorise(metadata, reference, exchange, exchange.linkKey());
     OrderView order = orderService.find(metadata, reference).order();
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.deferredOf(order) : null;

@@ -69,7 +69,7 @@ public final class ReceiptService {
 
   /** Derives the link to the receipt page from the link to the order's page. */
   public static String pageLink(String ofOrder) {
-    return ofOrder.replace("?key=", "/receipt?key=");
+    return ofOrder.replace("#key=", "/receipt#key=");
   }
 
   /** All rates that the receipts of some events can have. */
@@ -88,10 +88,7 @@ public final class ReceiptService {
     Taxes orderTaxes = builder.taxesOf(order, revisions);
     String link =
         pageLink(
-            OrderMapper.pagePath(
-                event.key(),
-                order.reference(),
-                shown.keys().orderKey(order.group(), order.reference())));
+            OrderMapper.pagePath(event.key(), order.reference(), shown.keys().orderKey(order)));
     String method = PaymentMethodName.of(order);
     return new Receipts(
         order.reference(),

@@ -109,7 +109,7 @@ final class TicketChangeEndpoints {
 
   private ApiResponse withdrawReturn(Exchange exchange) throws InterruptedException {
     return noContentResponse(
-        returns.withdraw(findAuthorisedTicket(exchange, exchange.query("key"), false)));
+        returns.withdraw(findAuthorisedTicket(exchange, exchange.linkKey(), false)));
   }
 
   private static ApiResponse noContentResponse(Reply reply) {
@@ -131,14 +131,14 @@ final class TicketChangeEndpoints {
   }
 
   private ApiResponse cancelTransfer(Exchange exchange) throws InterruptedException {
-    transfers.cancel(findAuthorisedTicket(exchange, exchange.query("key"), true));
+    transfers.cancel(findAuthorisedTicket(exchange, exchange.linkKey(), true));
     return ApiResponse.empty(204);
   }
 
   private ApiResponse readTransfer(Exchange exchange) {
     LoadedOrder order = findOrder(exchange);
     return transferResponse(
-        order, transfers.findInvitation(order, exchange.param("ticket"), exchange.query("key")));
+        order, transfers.findInvitation(order, exchange.param("ticket"), exchange.linkKey()));
   }
 
   private ApiResponse acceptTransfer(Exchange exchange) throws InterruptedException {

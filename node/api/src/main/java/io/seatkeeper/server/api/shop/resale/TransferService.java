@@ -40,13 +40,11 @@ import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
-import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +59,6 @@ import org.jspecify.annotations.Nullable;
 final class TransferService {
   static final String MAIL = ContactMails.KIND + "transfer-";
   static final String INVITATION = "invitation" + ContactMails.REQUESTED;
-
-  /** An acceptance that has not reached the order after this long has failed. */
-  private static final long ACCEPTING_MILLIS = 60_000;
 
   /** A request for the same invitation within this time is a retry. */
   private static final long RESEND_MILLIS = 60_000;
@@ -195,21 +190,13 @@ final class TransferService {
   }
 
   private List<PersonalDataChange> cancellationChanges(List<StoredRecipient> invitations) {
-    if (invitations.stream()
-        .anyMatch(each -> time.millis() - each.recipient().acceptedMillis() < ACCEPTING_MILLIS)) {
+    if (invitations.stream().anyMatch(each -> each.recipient().isAccepting(time.millis()))) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
               "The recipient is accepting this ticket right now. Read the tickets again.")
           .toException();
     }
-    UndeliveredMails failures = new UndeliveredMails(personalData, time);
-    List<PersonalDataChange> changes = new ArrayList<>();
-    for (StoredRecipient each : invitations) {
-      changes.add(each.eraseChange());
-      changes.addAll(
-          failures.erasureChanges(each.workspace(), each.group(), each.recipient().outboxKey()));
-    }
-    return changes;
+    return recipients.erasureChanges(invitations, time);
   }
 
   private void requireTransferable(OrderTicket ticket) {

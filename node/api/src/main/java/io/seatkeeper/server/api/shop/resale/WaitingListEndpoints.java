@@ -196,12 +196,12 @@ final class WaitingListEndpoints {
   private ApiResponse readEntry(Exchange exchange) {
     EventMetadata event = events.find(exchange);
     return entryResponse(
-        exchange, event, authoriseEntry(exchange, event, exchange.query("key")), false);
+        exchange, event, authoriseEntry(exchange, event, exchange.linkKey()), false);
   }
 
   private ApiResponse leave(Exchange exchange) throws InterruptedException {
     EventMetadata event = events.find(exchange);
-    long id = authoriseEntry(exchange, event, exchange.query("key"));
+    long id = authoriseEntry(exchange, event, exchange.linkKey());
     service.leave(event, id);
     return ApiResponse.empty(204);
   }

@@ -153,7 +153,17 @@ public final class CheckInBodies {
                   + " if buyers hold all.")
           @Nullable List<Integer> holders,
       @ApiDoc("Tickets that are void because they were resold; absent if there are none.")
-          @Nullable List<ResoldTicket> resold) {}
+          @Nullable List<ResoldTicket> resold,
+      @ApiDoc("Orders whose earlier codes are withdrawn; absent if there are none.")
+          @Nullable List<ReissuedOrder> reissued) {}
+
+  /** An order whose buyer has new codes. */
+  @Json
+  @ResponseSchema
+  record ReissuedOrder(
+      @ApiDoc("The order number as it appears in tickets.") long order,
+      @ApiDoc("Reject a code with an earlier Unix time, unless its holder is a recipient.")
+          long seconds) {}
 
   /** A ticket whose place somebody else has bought. */
   @Json

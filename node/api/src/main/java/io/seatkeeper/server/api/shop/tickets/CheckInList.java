@@ -14,6 +14,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.FormerTicket;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.ImportedBarcode;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.PlacePart;
+import io.seatkeeper.server.api.shop.tickets.CheckInBodies.ReissuedOrder;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.ResoldTicket;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
@@ -95,7 +96,8 @@ record CheckInList(
       Map<String, Integer> types,
       List<TicketRun> places,
       List<OrderView> changed,
-      List<ResoldTicket> resold) {
+      List<ResoldTicket> resold,
+      List<ReissuedOrder> reissued) {
     /** Null when the event is not there. */
     static @Nullable Snapshot of(ShardView view, int number) {
       EventView event = view.event(number);
@@ -105,6 +107,7 @@ record CheckInList(
       List<TicketRun> places = new ArrayList<>();
       List<OrderView> changed = new ArrayList<>();
       List<ResoldTicket> resold = new ArrayList<>();
+      List<ReissuedOrder> reissued = new ArrayList<>();
       Set<String> orders = new HashSet<>();
       Map<String, Integer> types = new HashMap<>();
       List<TicketType> known = new ArrayList<>(event.prices().ticketTypes());
@@ -119,6 +122,11 @@ record CheckInList(
           }
         }
         if (TicketEligibility.hasTickets(order)) {
+          if (order.link().generation() > 0) {
+            reissued.add(
+                new ReissuedOrder(
+                    TicketCode.orderNumber(order.reference()), order.link().codesFromSeconds()));
+          }
           addRemovedTypes(order, number, known, types);
           if (TicketPlaceLookup.isChanged(order)) {
             changed.add(order);
@@ -142,7 +150,8 @@ record CheckInList(
           types,
           places,
           changed,
-          resold);
+          resold,
+          reissued);
     }
 
     /** Tickets keep their type after the organiser has removed it from the prices. */
@@ -278,6 +287,7 @@ record CheckInList(
                               entry.hash(), number, entry.object(), entry.ordinal())));
         });
     snapshot.resold.forEach(ticket -> parts.get((int) (ticket.order() % PARTS)).add(ticket));
+    snapshot.reissued.forEach(each -> parts.get((int) (each.order() % PARTS)).add(each));
     List<PlacePart> described = new ArrayList<>();
     for (int part = 0; part < PARTS; part++) {
       described.add(parts.get(part).build(part));
@@ -308,6 +318,7 @@ record CheckInList(
     private final List<Integer> ordinals = new ArrayList<>();
     private final List<Integer> holders = new ArrayList<>();
     private final List<ResoldTicket> resold = new ArrayList<>();
+    private final List<ReissuedOrder> reissued = new ArrayList<>();
     private final List<FormerTicket> former = new ArrayList<>();
     private final List<ImportedBarcode> barcodes = new ArrayList<>();
     private final Map<List<Long>, Integer> counted = new HashMap<>();
@@ -355,6 +366,11 @@ record CheckInList(
       digest.update(ticket.toString().getBytes(UTF_8));
     }
 
+    void add(ReissuedOrder order) {
+      reissued.add(order);
+      digest.update(order.toString().getBytes(UTF_8));
+    }
+
     void add(ImportedBarcode barcode) {
       barcodes.add(barcode);
       digest.update(barcode.toString().getBytes(UTF_8));
@@ -375,7 +391,8 @@ record CheckInList(
           former.isEmpty() ? null : former,
           barcodes.isEmpty() ? null : barcodes,
           holders.stream().allMatch(holder -> holder == 0) ? null : holders,
-          resold.isEmpty() ? null : resold);
+          resold.isEmpty() ? null : resold,
+          reissued.isEmpty() ? null : reissued);
     }
   }
 }

@@ -12,6 +12,7 @@ import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +52,13 @@ public final class TicketAccess {
     TicketPlace place = name == null ? null : TicketPlace.parse(event.number(), name);
     if (place != null && key != null) {
       OrderView order = event.shard().read(view -> view.order(event.number(), reference));
-      if (orders
-          .keysOf(event)
-          .isTicketKey(event.group(), reference, keySubject(order, event.key(), place), key)) {
+      String subject = keySubject(order, event.key(), place);
+      IntPredicate isKeyOf =
+          generation ->
+              orders.keysOf(event).isTicketKey(event.group(), reference, generation, subject, key);
+      if (transferOf(order, place) == null
+          ? orders.opens(event, reference, link -> isKeyOf.test(link.generation()))
+          : isKeyOf.test(0)) {
         return Holder.TICKET_KEY;
       }
     }
@@ -69,8 +74,12 @@ public final class TicketAccess {
       @Nullable OrderView order,
       String event,
       TicketPlace place) {
+    int generation =
+        order == null || transferOf(order, place) != null ? 0 : order.link().generation();
     String key =
-        orders.keysOf(near).ticketKey(near.group(), reference, keySubject(order, event, place));
+        orders
+            .keysOf(near)
+            .ticketKey(near.group(), reference, generation, keySubject(order, event, place));
     return OrderMapper.appendKey(
         OrderMapper.pagePath(event, reference) + "/" + place.name(),
         Secret.TICKET.redactIfHidden(key));

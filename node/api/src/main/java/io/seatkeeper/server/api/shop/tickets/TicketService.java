@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.tickets;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
@@ -112,6 +113,10 @@ public final class TicketService {
       return TicketAccess.matchesName(order, place, event.number(), ticket);
     }
 
+    OrderLink link() {
+      return order == null ? OrderLink.ORIGINAL : order.link();
+    }
+
     boolean isTransferred(TicketPlace place) {
       return TicketAccess.transferOf(order, place) != null;
     }
@@ -143,7 +148,7 @@ public final class TicketService {
     EventMetadata event = orders.events().find(exchange);
     String reference = resolveReference(event, exchange.param("order"));
     String name = exchange.query("ticket");
-    String shown = exchange.query("key");
+    String shown = exchange.linkKey();
     Holder holder = access.authorise(exchange, event, reference, name, shown);
     Booking booking = findBooking(event, reference, shown != null);
     TicketPlace named = name == null ? null : TicketPlace.parse(event.number(), name);
@@ -193,7 +198,9 @@ public final class TicketService {
     String key =
         holder != Holder.TICKET_KEY
             ? Secret.ORDER_KEY.redactIfHidden(
-                orders.keysOf(event).orderKey(event.group(), booking.reference))
+                orders
+                    .keysOf(event)
+                    .orderKey(event.group(), booking.reference, booking.link().generation()))
             : null;
     String link = key == null ? null : OrderMapper.pagePath(event.key(), booking.reference, key);
     int resold =
@@ -421,7 +428,10 @@ public final class TicketService {
           order == null ? bookedAt.getOrDefault(place.object(), now) : order.changedWallMillis();
       TicketChange transfer = TicketAccess.transferOf(order, place);
       // An offline scanner admits an unlisted code only if it is newer than its list.
-      since = transfer == null ? since : Math.max(since, transfer.wallMillis());
+      since =
+          Math.max(
+              since,
+              transfer == null ? booking.link().codesFromSeconds() * 1000 : transfer.wallMillis());
       return new TicketCode(
           TicketCode.eventNumber(event.key()),
           place.object(),

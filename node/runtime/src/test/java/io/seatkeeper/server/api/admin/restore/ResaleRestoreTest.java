@@ -301,4 +301,25 @@ class ResaleRestoreTest {
     assertThat(resale.tickets(seller)).hasSize(1);
     assertThat(status(next)).isEqualTo("waiting");
   }
+
+  @Test
+  void shouldRepeatAReissueWithoutALaterSale() throws Exception {
+    scene.server.advanceUntil(
+        "the link is mailed",
+        Duration.ofMillis(250),
+        () -> !scene.post.emailsTo("seller@example.org").isEmpty());
+    scene.markRestorePoint();
+    Object key =
+        scene
+            .send("PUT", resale.path(seller, "/buyer"), "{\"mail\":\"right@example.org\"}")
+            .json("key");
+
+    restore();
+
+    assertThat(resale.anonymous("GET", resale.path(seller, "?key=" + seller.key()), null).status())
+        .isEqualTo(403);
+    assertThat(resale.anonymous("GET", resale.path(seller, "?key=" + key), null).status())
+        .isEqualTo(200);
+    assertThat(scene.get("/v1/restore/later-sales").body()).doesNotContain(seller.order());
+  }
 }

@@ -91,7 +91,7 @@ class FreeOrderMailTest {
 
   private static String codeIn(Received letter) {
     String text = letter.text("text/plain");
-    return text.substring(text.indexOf("#mail=") + 6).lines().findFirst().orElseThrow();
+    return text.substring(text.indexOf("&mail=") + 6).lines().findFirst().orElseThrow();
   }
 
   @Test
@@ -101,7 +101,7 @@ class FreeOrderMailTest {
 
     Received question = awaited("ada@example.org", 1);
     assertThat(question.text("text/plain"))
-        .contains(PAGES + "/o/asked/" + order.order() + "?key=" + order.key() + "#mail=")
+        .contains(PAGES + "/o/asked/" + order.order() + "#key=" + order.key() + "&mail=")
         .doesNotContain("Ada Example");
     assertThat(question.text("text/html")).doesNotContain("Ada Example");
     Response tickets = server.get(shop.path("/orders/" + order.order() + "/tickets"));

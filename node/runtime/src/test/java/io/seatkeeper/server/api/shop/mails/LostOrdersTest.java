@@ -61,7 +61,7 @@ class LostOrdersTest {
   }
 
   private static String link(String event, Opened order) {
-    return PAGES + "/o/" + event + "/" + order.order() + "?key=" + order.key();
+    return PAGES + "/o/" + event + "/" + order.order() + "#key=" + order.key();
   }
 
   @Test

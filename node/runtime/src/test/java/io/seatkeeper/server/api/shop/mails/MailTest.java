@@ -63,8 +63,8 @@ class MailTest {
     assertThat(letter.subject()).isEqualTo("Ihre Tickets: Show");
     assertThat(letter.text("text/plain"))
         .contains("Guten Tag Zoë Müller,", order.order())
-        .contains(PAGES + "/o/paid/" + order.order() + "?key=" + order.key())
-        .contains(PAGES + "/o/paid/" + order.order() + "/receipt?key=" + order.key());
+        .contains(PAGES + "/o/paid/" + order.order() + "#key=" + order.key())
+        .contains(PAGES + "/o/paid/" + order.order() + "/receipt#key=" + order.key());
     assertThat(letter.text("text/html"))
         .contains("Zoë Müller")
         .doesNotContainPattern("src=(?!\"cid:)");
@@ -80,12 +80,12 @@ class MailTest {
     String path = shop.path("/orders/" + order.order());
     String page = PAGES + "/o/linked/" + order.order();
 
-    assertThat(server.get(path).json("url").toString()).startsWith(page + "?key=");
-    assertThat(server.get(path + "/receipt").json("url").toString()).startsWith(page + "/receipt?");
+    assertThat(server.get(path).json("url").toString()).startsWith(page + "#key=");
+    assertThat(server.get(path + "/receipt").json("url").toString()).startsWith(page + "/receipt#");
     assertThat(server.get(path + "/tickets").list("tickets").getFirst().toString())
         .contains("url=" + page + "/");
     assertThat(server.get(shop.path("/orders")).list("items").getFirst().toString())
-        .contains("url=" + page + "?key=");
+        .contains("url=" + page + "#key=");
   }
 
   @Test

@@ -55,7 +55,7 @@ class OrdersTest {
         .containsEntry("ticketType", "child")
         .containsEntry("ticketTypeName", "Child");
     assertThat(seen.json("link"))
-        .isEqualTo("/o/frozen/" + seen.json("order") + "?key=" + seen.json("key"));
+        .isEqualTo("/o/frozen/" + seen.json("order") + "#key=" + seen.json("key"));
     assertThat(seen.json("url")).isEqualTo("http://localhost:" + server.port() + seen.json("link"));
   }
 

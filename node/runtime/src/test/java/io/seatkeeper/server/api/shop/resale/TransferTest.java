@@ -36,7 +36,7 @@ class TransferTest {
   /** The ticket behind the link that an acceptance returns. */
   private static Link received(TestResale resale, Opened order, Link transfer) {
     String link = (String) succeeded(resale.accept(transfer)).json("link");
-    String[] parts = link.substring(link.lastIndexOf('/') + 1).split("\\?key=", 2);
+    String[] parts = link.substring(link.lastIndexOf('/') + 1).split("#key=", 2);
     return new Link(resale.path(order, "/tickets/" + parts[0]), parts[1]);
   }
 

@@ -1,0 +1,127 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderLinks;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.personaldata.Buyer;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Withdraws an order's link, ticket links and codes, and emails new ones (ADR 0080). Not for event
+ * loops.
+ */
+public final class OrderReissuer {
+  private final OrderService orders;
+  private final OrderLinks links;
+  private final PersonalDataStore personalData;
+  private final NotificationService notifications;
+
+  public OrderReissuer(
+      OrderService orders,
+      PersonalDataStore personalData,
+      NotificationService notifications,
+      TimeSource time) {
+    this.orders = orders;
+    this.links = new OrderLinks(orders, personalData, time);
+    this.personalData = personalData;
+    this.notifications = notifications;
+  }
+
+  /**
+   * Reissues an order, and emails its buyer if that has had tickets or payment instructions. A
+   * repeated call with the same snapshot of the order reissues it only once.
+   *
+   * @return the order with its new link
+   * @throws ProblemException before feature version 31
+   */
+  public LoadedOrder reissue(LoadedOrder order) throws InterruptedException {
+    CommandVersionGuard.requireFeature(order.event().shard(), VersionedFeature.ORDER_REISSUES);
+    int generation = order.order().link().generation() + 1;
+    notifications.queueReissue(order, generation);
+    return links.advanceTo(order, generation);
+  }
+
+  /** Completes a reissue that a buyer's record has begun. */
+  public LoadedOrder complete(LoadedOrder order, @Nullable StoredBuyer buyer)
+      throws InterruptedException {
+    return buyer == null ? order : links.advanceTo(order, buyer.buyer().linkGeneration());
+  }
+
+  /**
+   * Stores a buyer, and reissues the order if another address has its link. The caller that has
+   * presented the old key may then see the new one.
+   *
+   * @param order the result of {@link #complete}
+   * @param before the record that is replaced; null for none
+   * @return the order with its current link
+   */
+  public LoadedOrder saveBuyer(
+      LoadedOrder order, @Nullable StoredBuyer before, Buyer buyer, long endsWallMillis)
+      throws InterruptedException {
+    EventMetadata event = order.event();
+    if (before != null && buyer.mail().isEmpty()) {
+      beforeErasure(event.workspace(), before);
+    }
+    boolean reissues = needsReissue(order, before, buyer.mail());
+    int generation = order.order().link().generation() + (reissues ? 1 : 0);
+    personalData.saveBuyer(
+        event.workspace(),
+        event.group(),
+        before == null ? 0 : before.revision(),
+        endsWallMillis,
+        (reissues ? buyer.withMails(List.of()) : buyer).withGeneration(generation));
+    if (!reissues) {
+      return order;
+    }
+    CurrentApiKey.grantGeneration(event.group(), buyer.order(), generation);
+    // The queued email completes the reissue if this node fails.
+    notifications.queueDueMails(order);
+    return links.advanceTo(order, generation);
+  }
+
+  private boolean needsReissue(LoadedOrder order, @Nullable StoredBuyer before, String mail) {
+    String earlier = before == null ? "" : before.buyer().mail();
+    if (mail.isEmpty() || mail.equalsIgnoreCase(earlier) || !OrderLinks.canChange(order)) {
+      return false;
+    }
+    return order.order().link().recipientErased()
+        || (before != null && hasLink(order, before.buyer()));
+  }
+
+  /** Whether the order's link may have been emailed to a buyer's address. */
+  private boolean hasLink(LoadedOrder order, Buyer buyer) {
+    if (buyer.mail().isEmpty() || !order.order().state().isPastCheckout()) {
+      return buyer.mails().stream().anyMatch(BuyerMail::mayHaveArrived);
+    }
+    // The email with all links of an address is recorded with only one of its orders.
+    return buyer.mails().stream().anyMatch(BuyerMail::mayHaveArrived)
+        || personalData.index().buyersWithAddress(order.event().workspace(), buyer.mail()).stream()
+            .anyMatch(each -> each.buyer().latestMail(NotificationService.ORDERS) != null);
+  }
+
+  /**
+   * An erased buyer keeps the tickets. The order notes that its link is out, so that the next
+   * address causes a reissue.
+   */
+  void beforeErasure(String workspace, StoredBuyer buyer) throws InterruptedException {
+    LoadedOrder order =
+        orders.findIfReadable(workspace, buyer.buyer().event(), buyer.buyer().order());
+    if (order != null && OrderLinks.canChange(order)) {
+      LoadedOrder current = complete(order, buyer);
+      if (current.order().state().isBooked() && hasLink(current, buyer.buyer())) {
+        links.noteErasedRecipient(current);
+      }
+    }
+  }
+}
