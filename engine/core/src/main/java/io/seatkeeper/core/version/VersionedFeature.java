@@ -166,7 +166,10 @@ public enum VersionedFeature {
   RESTORED_ALLOCATIONS(30),
 
   /** Secrets are sealed, and signing keys have versions. Older nodes could use neither. */
-  SEALED_SECRETS(31);
+  SEALED_SECRETS(31),
+
+  /** An order's link and ticket codes can be withdrawn and reissued. */
+  ORDER_REISSUES(31);
 
   private final int since;
 
