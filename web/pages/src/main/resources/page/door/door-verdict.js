@@ -51,7 +51,8 @@ export function verdictOn(text, code, event, entrance, goingOut) {
   if (!place && former?.transferred) {
     return { ...named, reason: 'transferred' };
   }
-  if (!place && code.seconds < places.seconds) {
+  // A retired key signs no new sale.
+  if (!place && (code.retired || code.seconds < places.seconds)) {
     if (former) {
       return { ...named, reason: 'moved', place: former.toObject === undefined ? '' : places.labelOf(former.toObject) };
     }

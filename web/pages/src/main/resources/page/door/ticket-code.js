@@ -14,7 +14,7 @@ const CURVE = { name: 'ECDSA', namedCurve: 'P-256' };
 
 /**
  * A person's place: `event`, `object`, `ordinal` and `order` name it, `seconds` says since when the order has it.
- * @typedef {{event: number, object: number, ordinal: number, order: number, ticketType: number, seconds: number}} Code
+ * @typedef {{event: number, object: number, ordinal: number, order: number, ticketType: number, seconds: number, retired?: boolean}} Code
  */
 
 /**
@@ -104,8 +104,8 @@ export class TicketCheck {
         ordinal: numberAt(bytes, 7, 2),
         order: numberAt(bytes, 9, 5),
         ticketType: numberAt(bytes, 14, 1),
-        // A retired key signs no new sale, so its codes count as older than any list.
-        seconds: signer.retired ? 0 : numberAt(bytes, 15, 4),
+        seconds: numberAt(bytes, 15, 4),
+        ...(signer.retired ? { retired: true } : {}),
       }
       : null;
   }

@@ -1,6 +1,5 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.server.http.SavedKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static io.seatkeeper.systemtests.TwoCells.column;
 import static io.seatkeeper.systemtests.TwoCells.createIn;
@@ -8,9 +7,11 @@ import static io.seatkeeper.systemtests.TwoCells.open;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
@@ -81,6 +82,31 @@ class RestoredCellTest {
 
     assertThat(createIn(cells.eu, "west", "europe").code()).isEqualTo("EVENT_EXISTS");
     assertThat(column(cells.us.get("/v1/charts"), "chart")).contains("later");
+  }
+
+  @Test
+  void shouldKeepEverySigningKeyThatEitherSideMadeWhileARestoredCellWasDetached() throws Exception {
+    cells.eu.backUpTo(folder.resolve("backup"));
+    succeeded(cells.eu.post("/v1/signing-keys", "{}"));
+    TestShop west = open(cells.eu, "west", "america");
+    Opened order = west.buy("Stalls-A-1");
+    cells.eu.close();
+    cells.eu = cells.restore(folder.resolve("backup"), "eu2", "europe", "");
+
+    TwoCells.attach(cells.eu);
+    cells.awaitConnected();
+
+    // The first version, the rotation's and the restore's, with the sealing keys of both sides.
+    for (TestServer node : List.of(cells.eu, cells.us)) {
+      Until.holds(
+          "it can use all versions",
+          () ->
+              SavedKeys.signingKeys(node, node.shard().read(ShardView::workspaces).getFirst())
+                      .accepted()
+                      .count()
+                  == 3);
+    }
+    assertThat(west.on(cells.eu).state(order)).isEqualTo("captured");
   }
 
   @Test

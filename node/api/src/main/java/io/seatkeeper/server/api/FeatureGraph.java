@@ -183,29 +183,30 @@ final class FeatureGraph {
             mails.messages(),
             mails.contactMails(),
             details.cancellations()));
-    register(
-        new ResaleFeature(
-            context,
-            details.eventDetails(),
-            details.cancellations(),
-            pageTexts,
-            orders.orders(),
-            orders.operations(),
-            orders.retention(),
-            payments.paymentMethods(),
-            payments.disputes(),
-            tickets.places(),
-            tickets.scans(),
-            tickets.tickets(),
-            tickets.resalePolicy(),
-            tickets.ticketAccess(),
-            tickets.holders(),
-            mails.notifications(),
-            mails.mailGuard(),
-            mails.messages(),
-            mails.contactMails(),
-            checkout.checkoutGuard(),
-            salesRules.promoCodes()));
+    ResaleFeature resale =
+        register(
+            new ResaleFeature(
+                context,
+                details.eventDetails(),
+                details.cancellations(),
+                pageTexts,
+                orders.orders(),
+                orders.operations(),
+                orders.retention(),
+                payments.paymentMethods(),
+                payments.disputes(),
+                tickets.places(),
+                tickets.scans(),
+                tickets.tickets(),
+                tickets.resalePolicy(),
+                tickets.ticketAccess(),
+                tickets.holders(),
+                mails.notifications(),
+                mails.mailGuard(),
+                mails.messages(),
+                mails.contactMails(),
+                checkout.checkoutGuard(),
+                salesRules.promoCodes()));
     register(
         new BuyersFeature(
             context,
@@ -218,7 +219,9 @@ final class FeatureGraph {
             mails.linkRecovery(),
             checkout.checkoutForm(),
             checkout.checkoutGuard(),
-            checkout.consents()));
+            checkout.consents(),
+            details.eventDetails(),
+            resale::resendTickets));
 
     // The admin layer.
     cells = register(new CellsFeature(context, keys, StoredData.KINDS));

@@ -146,7 +146,7 @@ public final class SigningKeys {
     return candidates.filter(Version::canSign).findFirst().orElseThrow(SigningKeys::unavailable);
   }
 
-  static RuntimeException unavailable() {
+  public static RuntimeException unavailable() {
     return Problem.of(
             ProblemCode.UNAVAILABLE, "This node is waiting for the sealing key from another node.")
         .retryAfter(1)

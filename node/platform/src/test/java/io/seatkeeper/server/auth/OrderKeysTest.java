@@ -3,17 +3,24 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.order.OrderLink;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.server.auth.OrderKeys.OrderIds;
+import io.seatkeeper.server.keys.SealingKeys;
+import io.seatkeeper.server.keys.SigningKeys;
+import io.seatkeeper.server.keys.StoredSigningKey;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OrderKeysTest {
   private static final OrderKeys KEYS =
-      new OrderKeys("a secret of 32 bytes, or so it is".getBytes(UTF_8));
+      new OrderKeys(SigningKeys.of("a secret of 32 bytes, or so it is".getBytes(UTF_8)));
   private static final RequestKey ASKED = new RequestKey(1, 2, 3, 4);
 
   @Test
@@ -41,14 +48,17 @@ class OrderKeysTest {
 
   @Test
   void shouldKnowTheKeyOfAnOrderFromEveryOther() {
-    String key = KEYS.orderKey("show", "K7Q2-9XFD", 0);
+    String key = KEYS.orderKey(OrderKeys.Subject.of("show", "K7Q2-9XFD", null));
 
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, key)).isTrue();
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFE", OrderLink.ORIGINAL, key)).isFalse();
-    assertThat(KEYS.isOrderKey("show.", "K7Q2-9XFD", OrderLink.ORIGINAL, key)).isFalse();
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, key + "A")).isFalse();
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, "")).isFalse();
-    assertThat(new OrderKeys(new byte[32]).isOrderKey("show", "K7Q2-9XFD", OrderLink.ORIGINAL, key))
+    assertThat(KEYS.isOrderKey(OrderKeys.Subject.of("show", "K7Q2-9XFD", null), key)).isTrue();
+    assertThat(KEYS.isOrderKey(OrderKeys.Subject.of("show", "K7Q2-9XFE", null), key)).isFalse();
+    assertThat(KEYS.isOrderKey(OrderKeys.Subject.of("show.", "K7Q2-9XFD", null), key)).isFalse();
+    assertThat(KEYS.isOrderKey(OrderKeys.Subject.of("show", "K7Q2-9XFD", null), key + "A"))
+        .isFalse();
+    assertThat(KEYS.isOrderKey(OrderKeys.Subject.of("show", "K7Q2-9XFD", null), "")).isFalse();
+    assertThat(
+            new OrderKeys(SigningKeys.of(new byte[32]))
+                .isOrderKey(OrderKeys.Subject.of("show", "K7Q2-9XFD", null), key))
         .isFalse();
   }
 
@@ -62,16 +72,21 @@ class OrderKeysTest {
 
   @Test
   void shouldVerifyAReissuedKeyByItsHashWithoutTheSecret() {
-    String key = KEYS.orderKey("show", "K7Q2-9XFD", 1);
+    String key = "theKeyOfTheReissue";
     OrderLink link =
         new OrderLink(
             1,
             HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(key.getBytes(UTF_8)), 0, 16),
             0,
             false);
+    OrderKeys.Subject order = new OrderKeys.Subject("show", "K7Q2-9XFD", "", link);
+    WorkspaceView workspace =
+        new WorkspaceView("main", Mode.TEST, "", "", Bytes.copyOf(new byte[32]));
+    StoredSigningKey lost =
+        new StoredSigningKey("0000000a", "sealed:0123456789abcdef:AAAA", "", 1, true, List.of());
+    OrderKeys keys = new OrderKeys(SigningKeys.of(workspace, List.of(lost), SealingKeys.NONE));
 
-    assertThat(new OrderKeys(new byte[32]).isOrderKey("show", "K7Q2-9XFD", link, key)).isTrue();
-    assertThat(KEYS.isOrderKey("show", "K7Q2-9XFD", link, KEYS.orderKey("show", "K7Q2-9XFD", 0)))
-        .isFalse();
+    assertThat(keys.isOrderKey(order, key)).isTrue();
+    assertThat(keys.isOrderKey(order, keys.orderKey(order.inGeneration(0)))).isFalse();
   }
 }

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -209,8 +209,8 @@ final class OrderSampleRequests {
   private OrderKeys keysOf(Opened order) {
     String reference = referenceOf(order);
     return server.shard().read(ShardView::workspaces).stream()
-        .map(workspace -> new OrderKeys(workspace.tokenSecret().toArray()))
-        .filter(keys -> keys.isOrderKey("shop", reference, OrderLink.ORIGINAL, order.key))
+        .map(workspace -> new OrderKeys(SavedKeys.signingKeys(server, workspace)))
+        .filter(keys -> keys.isOrderKey(OrderKeys.Subject.of("shop", reference, null), order.key))
         .findFirst()
         .orElseThrow();
   }

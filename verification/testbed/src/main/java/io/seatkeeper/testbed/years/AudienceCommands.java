@@ -17,7 +17,6 @@ import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.node.Node;
@@ -30,6 +29,7 @@ import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.ScanChunk;
@@ -90,8 +90,8 @@ final class AudienceCommands {
     this.shard = node.shard();
     this.personalData = node.personalData();
     this.plan = plan;
-    this.orderKeys =
-        new OrderKeys(shard.read(ShardView::workspaces).getFirst().tokenSecret().toArray());
+    // Only names the orders. The node derives their keys with its own signing key.
+    this.orderKeys = new OrderKeys(SigningKeys.of(new byte[32]));
   }
 
   /** The email address of an order's buyer. No address contains another. */

@@ -114,10 +114,10 @@ final class GuestBooker {
           metadata.shard().read(view -> view.order(metadata.number(), naming.reference()));
       boolean isTaken =
           order != null
-              && (order.state() == OrderState.EXPIRED
-                  || !order.idempotencyId().equals(naming.idempotencyId()));
+              && (order.state() == OrderState.EXPIRED || !naming.opened(order.idempotencyId()));
       if (!isTaken || attempt == MAX_ATTEMPTS) {
-        return new PartyOrder(party, naming, order == null || isTaken ? null : order.state());
+        return new PartyOrder(
+            party, naming.orThoseOf(order), order == null || isTaken ? null : order.state());
       }
     }
   }

@@ -122,7 +122,7 @@ final class RestoredAttemptSweep {
     OrderName name = listed.charge().name();
     String group = EventDirectory.groupOf(name.event());
     return catalogue.read(ShardView::workspaces).stream()
-        .map(each -> orders.keysOf(catalogue, each.workspace()))
+        .map(each -> orders.keysOf(each.workspace()))
         .anyMatch(keys -> keys.isReturnUrl(group, name.reference(), listed.returnUrl()));
   }
 }

@@ -96,11 +96,7 @@ final class BasketService {
     OrderKeys keys = orderKeys.apply(requester.workspace());
     return !orders.isEmpty()
         && orders.stream()
-            .allMatch(
-                each ->
-                    keys.deriveIds(each.group(), seed, 0)
-                        .idempotencyId()
-                        .equals(each.idempotencyId()));
+            .allMatch(each -> keys.deriveIds(each.group(), seed, 0).opened(each.idempotencyId()));
   }
 
   Found findInAll(Query query) throws InterruptedException {

@@ -21,7 +21,7 @@ public final class BasketsFeature extends ApiFeature {
             calls,
             new LocalBasketOrders(
                 context.shards(), orders, orderOperations, opener, context.homes()),
-            workspace -> orders.keysOf(context.catalogue(), workspace));
+            workspace -> orders.keysOf(workspace));
     BasketOperations operations = new BasketOperations(baskets);
     addRoutes(
         new BasketEndpoints(

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.buyers;
 
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.checkout.CheckoutForm;
@@ -16,8 +17,6 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The routes and tasks for buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {
-  private final OrderReissuer reissuer;
-
   public BuyersFeature(
       ApiContext context,
       OrderService orders,
@@ -29,9 +28,12 @@ public final class BuyersFeature extends ApiFeature {
       OrderLinkRecovery linkRecovery,
       CheckoutForm checkoutForm,
       CheckoutGuard checkoutGuard,
-      MarketingConsents consents) {
+      MarketingConsents consents,
+      EventDetailsStore eventDetails,
+      EndedKeyTask.Recipients recipients) {
     PersonalDataStore personalData = context.personalData();
-    reissuer = new OrderReissuer(orders, personalData, notifications, context.time());
+    OrderReissuer reissuer = new OrderReissuer(orders, personalData, notifications, context.time());
+    schedule(new EndedKeyTask(context, orders, reissuer, recipients, eventDetails)::start);
     BuyerEndpoints buyers =
         new BuyerEndpoints(
             orders,
@@ -63,9 +65,5 @@ public final class BuyersFeature extends ApiFeature {
                 context.cells().moves(),
                 context.background())
             ::start);
-  }
-
-  public OrderReissuer reissuer() {
-    return reissuer;
   }
 }

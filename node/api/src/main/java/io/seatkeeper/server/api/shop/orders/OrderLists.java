@@ -115,7 +115,7 @@ public final class OrderLists {
         archive.read(exchange.param("event"), exchange.credential(), (_, orders) -> orders.get());
     Stream<OrderView> left = all.filter(wanted);
     List<OrderView> found = (newest ? left.sorted(NEWEST_FIRST) : left).limit(limit + 1L).toList();
-    OrderKeys keys = orderService.keysOf(shards.catalogue(), exchange.credential().workspace());
+    OrderKeys keys = orderService.keysOf(exchange.credential().workspace());
     // A deleted event has no order with a running deadline.
     Shard home = findEventShard(exchange);
     OrderMapper mapper = new OrderMapper(archive, home);
@@ -158,7 +158,7 @@ public final class OrderLists {
     int limit = parseLimit(exchange);
     String after = exchange.query(Route.AFTER);
     String workspace = exchange.credential().workspace();
-    OrderKeys keys = orderService.keysOf(shards.catalogue(), workspace);
+    OrderKeys keys = orderService.keysOf(workspace);
     // An order that moves is on two shards for a moment.
     SortedMap<String, Order> found = new TreeMap<>();
     Map<String, OrderView> views = new HashMap<>();

@@ -129,7 +129,6 @@ public final class OrderOpener {
       Supplier<OrderCode> promoCode)
       throws InterruptedException {
     long token = spec.token;
-    OrderKeys keys = orderService.keysOf(event);
     Rules rules = readRules(event, asked);
     // What was held in a presale may be ordered after its end, which the engine leaves to the
     // organiser. Without items an order may be of other events too, whose sales stand elsewhere.
@@ -138,10 +137,10 @@ public final class OrderOpener {
     OrderCode known =
         spec.complimentary
             ? OrderCode.COMPLIMENTARY
-            : codeOfExistingOrder(event, token, keys.deriveIds(event.group(), named, 0));
+            : codeOfExistingOrder(event, token, deriveIds(event, named, 0));
     OrderCode code = known == null ? promoCode.get() : known;
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.OrderIds naming = keys.deriveIds(event.group(), named, attempt);
+      OrderKeys.OrderIds naming = deriveIds(event, named, attempt);
       Reply reply =
           sender.send(
               naming.reference(),
@@ -164,6 +163,12 @@ public final class OrderOpener {
         throw Problem.of(refused).toException();
       }
     }
+  }
+
+  /** A retry must name its order as the first attempt did, also after a rotation. */
+  private OrderKeys.OrderIds deriveIds(EventMetadata event, RequestKey named, int attempt) {
+    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), named, attempt);
+    return ids.orThoseOf(event.shard().read(view -> view.order(event.number(), ids.reference())));
   }
 
   private static long paymentTimeoutMillis(EventMetadata event, @Nullable Long wanted, long max) {

@@ -85,7 +85,7 @@ final class OrderPages {
         page.put(its, each);
       }
     }
-    OrderKeys keys = orderService.keysOf(catalogue, exchange.credential().workspace());
+    OrderKeys keys = orderService.keysOf(exchange.credential().workspace());
     OrderMapper mapper = new OrderMapper(archive, null);
     List<Order> items =
         page.values().stream()

@@ -7,7 +7,6 @@ import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
@@ -22,7 +21,6 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.salesrules.OrderHooks;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.auth.Credential;
@@ -36,7 +34,6 @@ import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -158,15 +155,11 @@ public final class OrderService {
   }
 
   public OrderKeys keysOf(EventMetadata event) {
-    return keysOf(event.shard(), event.workspace());
+    return keysOf(event.workspace());
   }
 
-  public OrderKeys keysOf(Shard shard, String workspace) {
-    return keys.computeIfAbsent(workspace, name -> shard.read(view -> deriveKeys(view, name)));
-  }
-
-  private static OrderKeys deriveKeys(ShardView view, String workspace) {
-    return new OrderKeys(Workspaces.find(view, workspace).tokenSecret().toArray());
+  public OrderKeys keysOf(String workspace) {
+    return keys.computeIfAbsent(workspace, name -> new OrderKeys(keyring.of(name)));
   }
 
   /** Authorises access on a route where the API key is optional. */
@@ -191,11 +184,7 @@ public final class OrderService {
     }
     boolean secret = credential != null && credential.secret();
     boolean open =
-        shown != null
-            && opens(
-                event,
-                reference,
-                link -> keysOf(event).isOrderKey(event.group(), reference, link, shown));
+        shown != null && opens(event, reference, order -> keysOf(event).isOrderKey(order, shown));
     if (open) {
       CurrentApiKey.grantBuyerView();
     }
@@ -209,29 +198,32 @@ public final class OrderService {
    * Whether a presented key belongs to an order's current link. If so, the request sees the order
    * only for as long as that link lasts.
    */
-  public boolean opens(EventMetadata event, String reference, Predicate<OrderLink> isKeyOf) {
-    OrderView order = lookUpInShard(event, reference).order;
-    OrderLink link = order == null ? lookUpMoved(event, reference) : order.link();
-    if (!isKeyOf.test(link)) {
+  public boolean opens(
+      EventMetadata event, String reference, Predicate<OrderKeys.Subject> isKeyOf) {
+    OrderView here = lookUpInShard(event, reference).order;
+    OrderKeys.Subject order =
+        OrderKeys.Subject.of(
+            event.group(), reference, here == null ? lookUpMoved(event, reference) : here);
+    if (!isKeyOf.test(order)) {
       // Another node may have just reissued the order. Only a real key is worth the wait.
-      if (!isKeyOf.test(new OrderLink(link.generation() + 1, "", 0, false))) {
+      if (!isKeyOf.test(order.inGeneration(order.link().generation() + 1))) {
         return false;
       }
-      link = findLatest(event, reference).order.link();
-      if (!isKeyOf.test(link)) {
+      order = OrderKeys.Subject.of(findLatest(event, reference).order);
+      if (!isKeyOf.test(order)) {
         return false;
       }
     }
-    CurrentApiKey.grantGeneration(event.group(), reference, link.generation());
+    CurrentApiKey.grantGeneration(event.group(), reference, order.link().generation());
     return true;
   }
 
-  private OrderLink lookUpMoved(EventMetadata event, String reference) {
-    return lookUpInShard(event, reference).group == GroupState.ACTIVE
-        ? OrderLink.ORIGINAL
-        : Optional.ofNullable(findOrNull(event.workspace(), event.key(), reference))
-            .map(found -> found.order.link())
-            .orElse(OrderLink.ORIGINAL);
+  private @Nullable OrderView lookUpMoved(EventMetadata event, String reference) {
+    LoadedOrder moved =
+        lookUpInShard(event, reference).group == GroupState.ACTIVE
+            ? null
+            : findOrNull(event.workspace(), event.key(), reference);
+    return moved == null ? null : moved.order;
   }
 
   /** Rejects a request whose key was withdrawn after it was checked. */
@@ -340,7 +332,7 @@ public final class OrderService {
         order.workspace(),
         null,
         order,
-        keysOf(shards.catalogue(), order.workspace()),
+        keysOf(order.workspace()),
         new OrderMapper(archive, null),
         order.payByLogMillis(),
         secret);
@@ -350,12 +342,12 @@ public final class OrderService {
       String eventKey, String reference, @Nullable Credential credential, @Nullable String shown) {
     for (EventArchive.PastEvent event : archive.findDeleted(WorkspaceScope.any(), eventKey)) {
       String workspace = event.name().workspace();
-      OrderKeys itsKeys = keysOf(shards.catalogue(), workspace);
+      OrderKeys itsKeys = keysOf(workspace);
       boolean secret =
           credential != null && credential.secret() && credential.workspace().equals(workspace);
       OrderView order = shown != null || secret ? event.order(reference) : null;
       if (order != null
-          && (shown == null || itsKeys.isOrderKey(order.group(), reference, order.link(), shown))) {
+          && (shown == null || itsKeys.isOrderKey(OrderKeys.Subject.of(order), shown))) {
         if (shown != null) {
           CurrentApiKey.grantBuyerView();
         }

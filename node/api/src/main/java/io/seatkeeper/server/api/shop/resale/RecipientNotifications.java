@@ -114,6 +114,20 @@ final class RecipientNotifications implements ContactMails.Audience {
     return PersonalDataStore.normaliseAddress(stored.recipient().mail());
   }
 
+  /** Emails the holders of an order's transferred tickets their codes and links again. */
+  void resendTickets(LoadedOrder order) throws InterruptedException {
+    OrderView view = order.order();
+    for (StoredRecipient stored :
+        recipients.findByOrder(view.workspace(), view.group(), view.reference())) {
+      Recipient recipient = stored.recipient();
+      if (TransferService.isAccepted(order, recipient)
+          && transfers.ticketOf(order, recipient) != null) {
+        long number = recipient.notified().getOrDefault(RECEIVED, 0L) + 1;
+        personalData.apply(transfers.notificationChanges(stored, recipient, RECEIVED, number));
+      }
+    }
+  }
+
   @Override
   public void sendLinks(String workspace, String address, Duration pause)
       throws InterruptedException {

@@ -29,6 +29,8 @@ import java.util.List;
 
 /** The routes, emails and task of waiting lists, returns and transfers. */
 public final class ResaleFeature extends ApiFeature {
+  private final RecipientNotifications recipients;
+
   public ResaleFeature(
       ApiContext context,
       EventDetailsStore eventDetails,
@@ -99,7 +101,7 @@ public final class ResaleFeature extends ApiFeature {
             context.restores().laterSales(),
             notifications,
             details);
-    RecipientNotifications recipients =
+    recipients =
         new RecipientNotifications(
             context.personalData(), transfers, retention, cancellations, context.time());
     contactMails.registerWriter(
@@ -142,5 +144,9 @@ public final class ResaleFeature extends ApiFeature {
                 retention,
                 () -> List.of(context.mail().isEnabled(), context.pageSale().test(Mode.LIVE)))
             ::start);
+  }
+
+  public void resendTickets(OrderService.LoadedOrder order) throws InterruptedException {
+    recipients.resendTickets(order);
   }
 }

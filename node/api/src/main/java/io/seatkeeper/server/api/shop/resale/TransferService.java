@@ -41,8 +41,6 @@ import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -238,15 +236,20 @@ final class TransferService {
   }
 
   StoredRecipient findInvitation(LoadedOrder order, String ticket, @Nullable String key) {
-    byte[] shown = Objects.requireNonNullElse(key, "").getBytes(StandardCharsets.UTF_8);
+    String shown = Objects.requireNonNullElse(key, "");
     return recipients
         .findByOrder(order.order().workspace(), order.order().group(), order.order().reference())
         .stream()
         .filter(each -> each.recipient().ticket().equals(ticket))
         .filter(
             each ->
-                MessageDigest.isEqual(
-                    invitationKey(order, each.recipient()).getBytes(StandardCharsets.UTF_8), shown))
+                order
+                    .keys()
+                    .isMailCode(
+                        order.event().group(),
+                        each.recipient().reference(),
+                        "transfer/" + each.recipient().id(),
+                        shown))
         .findFirst()
         .orElseThrow(TransferService::unknownTransfer);
   }

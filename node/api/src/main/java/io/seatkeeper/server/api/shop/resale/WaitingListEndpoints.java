@@ -37,8 +37,6 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -253,9 +251,7 @@ final class WaitingListEndpoints {
     boolean permitted =
         key == null
             ? credential != null && credential.secret()
-            : MessageDigest.isEqual(
-                service.entryKey(event, entry).getBytes(StandardCharsets.UTF_8),
-                key.getBytes(StandardCharsets.UTF_8));
+            : service.isEntryKey(event, entry, key);
     if (!permitted) {
       throw Problem.of(
               ProblemCode.ORDER_KEY_NEEDED,

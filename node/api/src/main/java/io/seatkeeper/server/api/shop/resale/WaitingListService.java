@@ -233,6 +233,12 @@ final class WaitingListService {
         .mailCode(event.group(), keyScope(event), WaitingContacts.formatId(id));
   }
 
+  boolean isEntryKey(EventMetadata event, long id, String text) {
+    return orders
+        .keysOf(event)
+        .isMailCode(event.group(), keyScope(event), WaitingContacts.formatId(id), text);
+  }
+
   /** A later event may reuse the key. */
   private static String keyScope(EventMetadata event) {
     return "waiting/" + event.key() + "/" + event.number();

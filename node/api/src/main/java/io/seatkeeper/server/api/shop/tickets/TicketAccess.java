@@ -8,11 +8,12 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
-import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,12 +54,11 @@ public final class TicketAccess {
     if (place != null && key != null) {
       OrderView order = event.shard().read(view -> view.order(event.number(), reference));
       String subject = keySubject(order, event.key(), place);
-      IntPredicate isKeyOf =
-          generation ->
-              orders.keysOf(event).isTicketKey(event.group(), reference, generation, subject, key);
+      Predicate<OrderKeys.Subject> isKeyOf =
+          each -> orders.keysOf(event).isTicketKey(each, subject, key);
       if (transferOf(order, place) == null
-          ? orders.opens(event, reference, link -> isKeyOf.test(link.generation()))
-          : isKeyOf.test(0)) {
+          ? orders.opens(event, reference, isKeyOf)
+          : isKeyOf.test(OrderKeys.Subject.of(event.group(), reference, order).inGeneration(0))) {
         return Holder.TICKET_KEY;
       }
     }
@@ -74,12 +74,13 @@ public final class TicketAccess {
       @Nullable OrderView order,
       String event,
       TicketPlace place) {
-    int generation =
-        order == null || transferOf(order, place) != null ? 0 : order.link().generation();
+    OrderKeys.Subject subject = OrderKeys.Subject.of(near.group(), reference, order);
     String key =
         orders
             .keysOf(near)
-            .ticketKey(near.group(), reference, generation, keySubject(order, event, place));
+            .ticketKey(
+                transferOf(order, place) == null ? subject : subject.inGeneration(0),
+                keySubject(order, event, place));
     return OrderMapper.appendKey(
         OrderMapper.pagePath(event, reference) + "/" + place.name(),
         Secret.TICKET.redactIfHidden(key));

@@ -187,7 +187,8 @@ public final class TicketService {
             ? Secret.ORDER_KEY.redactIfHidden(
                 orders
                     .keysOf(event)
-                    .orderKey(event.group(), booking.reference, booking.link().generation()))
+                    .orderKey(
+                        OrderKeys.Subject.of(event.group(), booking.reference, booking.order)))
             : null;
     String link = key == null ? null : OrderMapper.pagePath(event.key(), booking.reference, key);
     int resold =
@@ -356,7 +357,7 @@ public final class TicketService {
 
     private Ticket buildTicket(
         TicketEventDetails event, TicketPlace place, int count, boolean valid) {
-      String code = valid && Secret.TICKET.isVisible() ? sign(barcodeOf(event, place)) : null;
+      String code = valid && Secret.TICKET.isVisible() ? signedCode(event, place) : null;
       PlaceLabels named = event.labelsOf(place.object());
       HeldTicket held = valid && booking.order != null ? booking.held.get(count - 1) : null;
       OrderLine line = held == null ? null : held.line();
@@ -394,11 +395,6 @@ public final class TicketService {
           TicketEventDetails.accessibilityOf(event.venue().object(place.object())));
     }
 
-    /** The code has whole seconds, and a key that began within that second is the safer choice. */
-    private String sign(TicketCode code) {
-      return signer.sign(code, keys.keyAt(booking.event.workspace(), code.seconds() * 1000 + 999));
-    }
-
     private @Nullable TicketPrice priceOf(@Nullable OrderLine line) {
       OrderView order = booking.order;
       return line == null || order == null || line.amount() == 0
@@ -409,7 +405,7 @@ public final class TicketService {
               PriceBodies.currencyDecimals(order.currency()));
     }
 
-    private TicketCode barcodeOf(TicketEventDetails event, TicketPlace place) {
+    private String signedCode(TicketEventDetails event, TicketPlace place) {
       OrderView order = booking.order;
       long since =
           order == null ? bookedAt.getOrDefault(place.object(), now) : order.changedWallMillis();
@@ -419,13 +415,15 @@ public final class TicketService {
           Math.max(
               since,
               transfer == null ? booking.link().codesFromSeconds() * 1000 : transfer.wallMillis());
-      return new TicketCode(
-          TicketCode.eventNumber(event.key()),
-          place.object(),
-          place.ordinal(),
-          TicketCode.orderNumber(booking.reference),
-          event.ticketTypeIndex(place.ticketType()),
-          since / 1000);
+      TicketCode code =
+          new TicketCode(
+              TicketCode.eventNumber(event.key()),
+              place.object(),
+              place.ordinal(),
+              TicketCode.orderNumber(booking.reference),
+              event.ticketTypeIndex(place.ticketType()),
+              since / 1000);
+      return signer.sign(code, keys.keyAt(booking.event.workspace(), since));
     }
   }
 }

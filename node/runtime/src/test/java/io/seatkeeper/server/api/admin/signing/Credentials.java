@@ -2,13 +2,28 @@ package io.seatkeeper.server.api.admin.signing;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
 
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.http.TestStaff;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.vertx.core.json.JsonObject;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.spec.X509EncodedKeySpec;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 
 /** One of each kind of credential that a node issues for the event {@code gala}. */
 record Credentials(
-    String holdToken, Map<String, String> session, String scannerToken, Opened order, String ticket) {
+    String holdToken,
+    Map<String, String> session,
+    String scannerToken,
+    Opened order,
+    String ticket) {
   static final List<String> ALL =
       List.of("hold token", "session", "scanner token", "order link", "ticket");
 
@@ -17,8 +32,7 @@ record Credentials(
     Opened order = gala.buy(seat);
     return new Credentials(
         node.token(),
-        TestStaff.session(
-            node.post("/admin/session", JsonObject.of("key", node.secretKey()).encode(), null)),
+        TestStaff.session(node.post("/admin/session", "{}", node.secretKey())),
         scannerToken(node),
         order,
         ticketOf(gala, order));
@@ -31,22 +45,35 @@ record Credentials(
   }
 
   static String ticketOf(TestShop gala, Opened order) {
-    Response tickets = succeeded(gala.server().get(gala.path("/orders/" + order.order() + "/tickets")));
-    return new JsonObject(tickets.body()).getJsonArray("tickets").getJsonObject(0).getString("code");
+    Response tickets =
+        succeeded(gala.server().get(gala.path("/orders/" + order.order() + "/tickets")));
+    return new JsonObject(tickets.body())
+        .getJsonArray("tickets")
+        .getJsonObject(0)
+        .getString("code");
   }
 
   /** The kinds that a node accepts. */
   List<String> acceptedBy(TestShop gala) {
     TestServer node = gala.server();
-    String extension = "/v1/hold-tokens/" + holdToken;
+    String holds = gala.path("/hold-tokens/" + holdToken);
     List<Boolean> accepted =
         List.of(
-            !node.send("GET", extension, node.publicKey(), null, Map.of()).code().equals("HOLD_TOKEN_INVALID"),
+            !node.send("GET", holds, node.publicKey(), null, Map.of())
+                .code()
+                .equals("HOLD_TOKEN_INVALID"),
             node.send("GET", "/v1/keys", null, null, session).status() == 200,
-            node.post("/v1/door", JsonObject.of("pass", scannerToken).encode(), null).status() == 200,
-            gala.getAsBuyer(order).status() == 200,
+            node.post("/v1/door", JsonObject.of("pass", scannerToken).encode(), null).status()
+                == 200,
+            opens(gala, order.order(), order.key()),
             scans(node, ticket));
     return IntStream.range(0, ALL.size()).filter(accepted::get).mapToObj(ALL::get).toList();
+  }
+
+  static boolean opens(TestShop gala, String order, String key) {
+    Map<String, String> headers = Map.of("Seatkeeper-Order-Key", key);
+    return gala.server().send("GET", gala.path("/orders/" + order), null, null, headers).status()
+        == 200;
   }
 
   /** Whether one of the keys that a scanner gets verifies a code. */

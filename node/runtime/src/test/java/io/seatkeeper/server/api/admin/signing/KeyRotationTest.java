@@ -3,8 +3,29 @@ package io.seatkeeper.server.api.admin.signing;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.http.SavedKeys;
+import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.keys.SealingKeys;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Rotating the signing key, on one node and on two. */
 @Tag("integration")
@@ -27,7 +48,8 @@ class KeyRotationTest {
       Credentials after = Credentials.issuedBy(gala, "Stalls-A-2");
       assertThat(before.acceptedBy(gala)).isEqualTo(Credentials.ALL);
       assertThat(after.acceptedBy(gala)).isEqualTo(Credentials.ALL);
-      assertThat(TicketCode.verify(after.ticket(), Credentials.publicKey((String) oldKey))).isNull();
+      assertThat(TicketCode.verify(after.ticket(), Credentials.publicKey((String) oldKey)))
+          .isNull();
       assertThat(Credentials.ticketOf(gala, before.order())).isEqualTo(before.ticket());
       assertThat(gala.getAsShop(before.order()).json("key")).isEqualTo(before.order().key());
       assertThat(node.get("/v1/ticket-key").list("keys").getLast())
@@ -48,6 +70,50 @@ class KeyRotationTest {
       assertThat(first.acceptedBy(gala)).isEmpty();
       assertThat(second.acceptedBy(gala)).isEmpty();
       assertThat(Credentials.scans(node, Credentials.ticketOf(gala, first.order()))).isTrue();
+    }
+  }
+
+  @Test
+  void shouldEmailEachBuyerOneNewLinkOnceTheOldKeysAreEnded() {
+    try (TestMailServer post = TestMailServer.open();
+        TestServer node = post.serverIn(folder)) {
+      node.awaitPersonalData();
+      TestShop gala = TestShop.open(node, "gala");
+      TestShop.Opened order = gala.order("Stalls-A-1");
+      String path = gala.path("/orders/" + order.order());
+      succeeded(node.put(path + "/buyer", "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
+      succeeded(gala.step(order, "payments", "{\"payment\":\"charge-1\"}"));
+      post.awaitEmail("ada@example.org", 1);
+
+      rotate(node, true);
+
+      String email = post.awaitEmail("ada@example.org", 2).text("text/plain");
+      String key = (String) gala.getAsShop(order).json("key");
+      assertThat(email).contains(key).doesNotContain(order.key());
+      assertThat(Credentials.opens(gala, order.order(), key)).isTrue();
+      WorkspaceView workspace = node.shard().read(ShardView::workspaces).getFirst();
+      OrderView reissued =
+          node.shard().read(view -> view.orders(view.events().getFirst().event())).getFirst();
+      assertThat(new OrderKeys(SavedKeys.signingKeys(node, workspace)).hasEndedKey(reissued))
+          .isFalse();
+    }
+  }
+
+  @Test
+  void shouldOpenOneOrderIfItsRequestIsRepeatedAfterARotation() {
+    try (TestServer node = TestServer.start(folder)) {
+      TestShop gala = TestShop.open(node, "gala");
+      String body = JsonObject.of("holdToken", gala.holdToken("Stalls-A-1")).encode();
+      Map<String, String> once = TestServer.freshKey();
+      TestServer.Response first =
+          succeeded(node.send("POST", gala.path("/orders"), node.publicKey(), body, once));
+
+      rotate(node, false);
+
+      TestServer.Response again =
+          succeeded(node.send("POST", gala.path("/orders"), node.publicKey(), body, once));
+      assertThat(again.json("order")).isEqualTo(first.json("order"));
+      assertThat(again.json("key")).isEqualTo(first.json("key"));
     }
   }
 
@@ -74,25 +140,30 @@ class KeyRotationTest {
     try (ClusterSetup setup = new ClusterSetup(one)) {
       setup.init(1);
     }
-    try (TestServer first = TestServer.start(TestServer.config(one.dataDirectory()).withNode(one))) {
+    try (TestServer first =
+        TestServer.start(TestServer.config(one.dataDirectory()).withNode(one))) {
       TestShop gala = TestShop.open(first, "gala");
       Credentials early = Credentials.issuedBy(gala, "Stalls-A-1");
       try (ClusterSetup setup = new ClusterSetup(other)) {
         setup.join();
       }
-      try (TestServer second = first.joinedBy(TestServer.config(other.dataDirectory()).withNode(other))) {
+      try (TestServer second =
+          first.joinedBy(TestServer.config(other.dataDirectory()).withNode(other))) {
         assertThat(early.acceptedBy(gala.on(second))).isEqualTo(Credentials.ALL);
 
         rotate(second, true);
 
         assertThat(Credentials.issuedBy(gala.on(second), "Stalls-A-2").acceptedBy(gala))
             .isEqualTo(Credentials.ALL);
-        assertThat(SavedKeys.of(first).ids()).hasSize(2).hasSameElementsAs(SavedKeys.of(second).ids());
+        assertThat(SavedKeys.of(first).ids())
+            .hasSize(2)
+            .hasSameElementsAs(SavedKeys.of(second).ids());
       }
     }
   }
 
   private NodeConfig member(String name, String address, String seed) {
-    return TestServer.stableMember(folder.resolve(name), ClusterConfig.of(name, address, List.of(seed)));
+    return TestServer.stableMember(
+        folder.resolve(name), ClusterConfig.of(name, address, List.of(seed)));
   }
 }

@@ -4,9 +4,49 @@ import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.BackupSource;
+import io.seatkeeper.replication.backup.FullBackup;
+import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.auth.BuyerSignatures;
+import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.auth.ScannerToken;
+import io.seatkeeper.server.auth.ScannerTokenSigner;
+import io.seatkeeper.server.auth.SigningKey;
+import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.http.SavedKeys;
+import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestStaff;
+import io.seatkeeper.server.keys.SealingKeys;
+import io.seatkeeper.server.keys.SigningKeys;
+import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a backup gives to a thief, and what it gives to an owner who has lost the sealing key. */
 @Tag("integration")
@@ -33,7 +73,9 @@ class StolenBackupTest {
     long day = Duration.ofDays(1).toMillis();
     original
         .server()
-        .startBackup(new BackupSettings(Files.createDirectory(folder.resolve("continuous")), day, day), "n1");
+        .startBackup(
+            new BackupSettings(Files.createDirectory(folder.resolve("continuous")), day, day),
+            "n1");
     gala = TestShop.open(original, "gala");
     issued = Credentials.issuedBy(gala, "Stalls-A-1");
     addedKey = addKey(original, "shop");
@@ -44,7 +86,8 @@ class StolenBackupTest {
 
   private void enterSecrets() {
     JsonObject cards =
-        JsonObject.of("secret", STRIPE_KEY, "publishable", "pk_test_madeUp", "webhook", STRIPE_WEBHOOK);
+        JsonObject.of(
+            "secret", STRIPE_KEY, "publishable", "pk_test_madeUp", "webhook", STRIPE_WEBHOOK);
     succeeded(original.put("/v1/connections/cards", cards.encode()));
     JsonObject mail =
         JsonObject.of("host", "127.0.0.1", "port", FreePort.any(), "security", "starttls")
@@ -54,26 +97,42 @@ class StolenBackupTest {
     succeeded(original.put("/v1/connections/mail", mail.encode()));
     webhookSecret =
         (String)
-            succeeded(original.put("/v1/webhooks/shop", "{\"url\":\"https://127.0.0.1/\",\"paused\":true}"))
+            succeeded(
+                    original.put(
+                        "/v1/webhooks/shop", "{\"url\":\"https://127.0.0.1/\",\"paused\":true}"))
                 .json("secret");
     clerk = TestStaff.invite(original, "clerk@example.org", "box-office");
     Map<String, String> session = clerk.join();
-    totpSecret = (String) changeAccount(session, JsonObject.of("action", "begin-totp")).json("TOTPFIELD");
+    totpSecret =
+        new JsonObject(changeAccount(session, JsonObject.of("action", "begin-totp")).body())
+            .getJsonObject("totpSecret")
+            .getString("secret");
     changeAccount(
-        session, JsonObject.of("action", "enable-totp", "code", TestStaff.totp(original, totpSecret)));
+        session,
+        JsonObject.of("action", "enable-totp", "code", TestStaff.totp(original, totpSecret)));
   }
 
   private Response changeAccount(Map<String, String> session, JsonObject change) {
     Map<String, String> headers = new HashMap<>(session);
     headers.putAll(TestServer.freshKey());
     return succeeded(
-        original.send("POST", "ACCOUNTPATH", null, change.put("password", TestStaff.PASSWORD).encode(), headers));
+        original.send(
+            "POST",
+            "/admin/account",
+            null,
+            change.put("password", TestStaff.PASSWORD).encode(),
+            headers));
   }
 
   private static String addKey(TestServer node, String name) {
     return (String)
         succeeded(
-                node.send("POST", "/v1/keys", node.secretKey(), JsonObject.of("name", name).encode(), Map.of("Idempotency-Key", name)))
+                node.send(
+                    "POST",
+                    "/v1/keys",
+                    node.secretKey(),
+                    JsonObject.of("name", name).encode(),
+                    Map.of("Idempotency-Key", name)))
             .json("key");
   }
 
@@ -82,7 +141,8 @@ class StolenBackupTest {
     original.close();
   }
 
-  private TestServer restore(String backup, SealingKeys keys) throws IOException, InterruptedException {
+  private TestServer restore(String backup, SealingKeys keys)
+      throws IOException, InterruptedException {
     BackupSource source =
         backup.equals("full")
             ? new FullBackup(folder.resolve(backup))
@@ -125,7 +185,8 @@ class StolenBackupTest {
   @CsvSource({"full, false", "continuous, false", "full, true"})
   void shouldAcceptNothingThatARestoredCopyIssues(String backup, boolean hasSealingKeys)
       throws IOException, InterruptedException {
-    try (TestServer copy = restore(backup, hasSealingKeys ? SavedKeys.of(original) : SealingKeys.NONE)) {
+    try (TestServer copy =
+        restore(backup, hasSealingKeys ? SavedKeys.of(original) : SealingKeys.NONE)) {
       succeeded(copy.delete("/v1/connections/cards"));
       Credentials forged = Credentials.issuedBy(gala.on(copy), "Stalls-A-2");
 
@@ -137,7 +198,9 @@ class StolenBackupTest {
   }
 
   private static Object goLive(TestServer node) {
-    return succeeded(node.send("POST", "/v1/real-workspace", node.secretKey(), "{\"endTrial\":true}", GUESSABLE))
+    return succeeded(
+            node.send(
+                "POST", "/v1/real-workspace", node.secretKey(), "{\"endTrial\":true}", GUESSABLE))
         .json("secretKey");
   }
 
@@ -148,9 +211,9 @@ class StolenBackupTest {
       String key = (String) stolen.getAsShop(issued.order()).json("key");
       succeeded(copy.delete("/v1/keys/shop"));
 
-      assertThat(gala.getAsBuyer(new TestShop.Opened("", issued.order().order(), key)).status())
-          .isNotEqualTo(200);
-      assertThat(Credentials.scans(original, Credentials.ticketOf(stolen, issued.order()))).isFalse();
+      assertThat(Credentials.opens(gala, issued.order().order(), key)).isFalse();
+      assertThat(Credentials.scans(original, Credentials.ticketOf(stolen, issued.order())))
+          .isFalse();
       assertThat(addKey(copy, "shop")).isNotEqualTo(addedKey);
       assertThat(copy.get("/v1/webhooks").body()).doesNotContain(webhookSecret);
     }
@@ -170,17 +233,29 @@ class StolenBackupTest {
             new HoldTokenSigner(name, keys).reissue(7, tomorrow, 60_000, "").text(),
             Map.of(),
             new ScannerTokenSigner(name, keys)
-                .issue(0, List.of(new ScannerToken.EventAccess("gala", 0)), "Main", Instant.ofEpochMilli(tomorrow))
+                .issue(
+                    0,
+                    List.of(new ScannerToken.EventAccess("gala", 0)),
+                    "Main",
+                    Instant.ofEpochMilli(tomorrow))
                 .text(),
-            new TestShop.Opened("", reference, FORGEDKEY),
-            new TicketCode(TicketCode.eventNumber("gala"), 0, 0, TicketCode.orderNumber(reference), 0, 1)
+            new TestShop.Opened(
+                "",
+                reference,
+                new OrderKeys(keys).orderKey(OrderKeys.Subject.of("gala", reference, null))),
+            new TicketCode(
+                    TicketCode.eventNumber("gala"), 0, 0, TicketCode.orderNumber(reference), 0, 1)
                 .signed(SigningKey.ofTickets(salt)));
     JsonObject buyer =
-        JsonObject.of("buyer", "ada", "buyerSignature", new BuyerSignatures(workspace.secretKeyHash()).sign("ada"));
+        JsonObject.of(
+            "buyer",
+            "ada",
+            "buyerSignature",
+            new BuyerSignatures(workspace.secretKeyHash()).sign("ada"));
 
     assertThat(forged.acceptedBy(gala)).isEmpty();
     assertThat(original.post("/v1/hold-tokens", buyer.encode(), original.publicKey()).status())
-        .isEqualTo(SIGSTATUS);
+        .isEqualTo(403);
   }
 
   @Test
@@ -197,7 +272,8 @@ class StolenBackupTest {
   }
 
   @Test
-  void shouldCheckSignedBuyersAgainOnceTheShopHasUsedItsKey() throws IOException, InterruptedException {
+  void shouldCheckSignedBuyersAgainOnceTheShopHasUsedItsKey()
+      throws IOException, InterruptedException {
     String signature = new BuyerSignatures(WorkspaceKeys.hash(addedKey)).sign("ada");
     String buyer = JsonObject.of("buyer", "ada", "buyerSignature", signature).encode();
     try (TestServer copy = restore("full", SealingKeys.NONE)) {
@@ -206,6 +282,19 @@ class StolenBackupTest {
       Until.holds(
           "the signature is accepted",
           () -> copy.post("/v1/hold-tokens", buyer, copy.publicKey()).status() == 201);
+    }
+  }
+
+  @Test
+  void shouldUseSealingKeysThatAreAppendedAfterTheRestore()
+      throws IOException, InterruptedException {
+    try (TestServer copy = restore("full", SealingKeys.NONE)) {
+      Files.writeString(
+          folder.resolve("copy").resolve(SealingKeys.FILE),
+          SavedKeys.of(original).format(),
+          StandardOpenOption.APPEND);
+
+      Until.holds("nothing is lost any more", () -> toReplace(copy).isEmpty());
     }
   }
 

@@ -1,0 +1,120 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.time.ScheduledTask;
+import io.seatkeeper.replication.time.Scheduler;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.inventory.wiring.ApiContext;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.api.shop.tickets.ScannerTokenExpiry;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.scheduling.BackgroundBudget;
+import io.seatkeeper.server.scheduling.PeriodicTask;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Reissues the orders of coming events whose signing key the owner has ended (ADR 0079). An order
+ * itself tells whether it needs that, so any leader can take over at any point.
+ */
+public final class EndedKeyTask {
+  private static final long EVERY_MILLIS = 1000;
+
+  /** Finds the orders that have moved to this shard, or were paid, since the last pass. */
+  private static final Duration REPEAT = Duration.ofMinutes(10);
+
+  private final ShardRouter shards;
+  private final OrderService orders;
+  private final OrderReissuer reissuer;
+  private final Recipients recipients;
+  private final EventDetailsStore eventDetails;
+  private final BackgroundBudget.Share budget;
+  private final TimeSource time;
+  private final Map<String, Pass> lastPasses = new HashMap<>();
+
+  /** The people to whom an order's tickets were transferred. */
+  @FunctionalInterface
+  public interface Recipients {
+    void resendTickets(LoadedOrder order) throws InterruptedException;
+  }
+
+  private record Pass(long endedKeys, long nanos) {}
+
+  EndedKeyTask(
+      ApiContext context,
+      OrderService orders,
+      OrderReissuer reissuer,
+      Recipients recipients,
+      EventDetailsStore eventDetails) {
+    this.shards = context.shards();
+    this.orders = orders;
+    this.reissuer = reissuer;
+    this.recipients = recipients;
+    this.eventDetails = eventDetails;
+    this.budget = context.background().newShare("reissue");
+    this.time = context.time();
+  }
+
+  ScheduledTask start(Scheduler scheduler) {
+    return PeriodicTask.every(scheduler, EVERY_MILLIS, "ended-keys", this::run);
+  }
+
+  private void run() throws InterruptedException {
+    long endedKeys =
+        orders.keyring().stored().workspaces().stream()
+            .flatMap(each -> each.versions().stream())
+            .mapToLong(version -> version.ends().size())
+            .sum();
+    for (Shard shard : shards.shards()) {
+      Pass last = lastPasses.get(shard.name());
+      if (endedKeys == 0 || !shard.isLedHere()) {
+        lastPasses.remove(shard.name());
+      } else if (last == null
+          || last.endedKeys != endedKeys
+          || time.nanos() - last.nanos > REPEAT.toNanos()) {
+        // A failure ends the pass, and the next round begins again.
+        for (EventView event : shard.read(ShardView::residentEvents)) {
+          if (!isOver(event)) {
+            reissueOrders(shard, event);
+          }
+        }
+        lastPasses.put(shard.name(), new Pass(endedKeys, time.nanos()));
+      }
+    }
+  }
+
+  private boolean isOver(EventView event) {
+    Instant end =
+        ScannerTokenExpiry.checkInEnd(
+            ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record()));
+    return end != null && end.isBefore(time.instant());
+  }
+
+  private void reissueOrders(Shard shard, EventView event) throws InterruptedException {
+    OrderKeys keys = orders.keysOf(event.workspace());
+    for (OrderView order : shard.read(view -> view.orders(event.event()))) {
+      if (order.state().isBooked() && keys.hasEndedKey(order)) {
+        budget.awaitTurn();
+        reissue(event, order);
+      }
+    }
+  }
+
+  private void reissue(EventView event, OrderView listed) throws InterruptedException {
+    LoadedOrder order = orders.findIfReadable(event.workspace(), event.key(), listed.reference());
+    if (order != null && order.keys().hasEndedKey(order.order())) {
+      // First, because a reissued order is not visited again.
+      recipients.resendTickets(order);
+      var _ = reissuer.reissue(order);
+    }
+  }
+}
