@@ -83,6 +83,8 @@ final class ExpectedDifferences {
   }
 
   private void allowRestore() {
+    // New tickets get a new key. IssuedDocuments checks that the release's key is still accepted.
+    allow("/v1/ticket-key#/publicKey|/v1/door#/ticketKey");
     // Every webhook is told of the restore.
     allow("/v1/webhooks#/items/0/deliveries", d -> now(d).contains("workspace.restored"));
     // A restore closes and reopens the waiting list, to make its offers again.

@@ -29,11 +29,17 @@ record IssuedDocuments(List<Read> reads) {
   void assertTicketsVerify(Shop shop, List<Order> newOrders) throws GeneralSecurityException {
     String key =
         saved("/v1/ticket-key", "").findFirst().orElseThrow().json().getString("publicKey");
-    List<JsonObject> tickets = new ArrayList<>(tickets("/"));
-    assertThat(tickets).isNotEmpty();
-    newOrders.forEach(order -> tickets.addAll(shop.tickets(order)));
-    for (JsonObject ticket : tickets) {
+    JsonObject now = shop.api().get("/v1/ticket-key");
+    assertThat(now.getJsonArray("keys").encode()).contains(key);
+    assertThat(tickets("/")).isNotEmpty();
+    for (JsonObject ticket : tickets("/")) {
       assertThat(Scanner.isSigned(ticket.getString("code"), key)).as("%s", ticket).isTrue();
+    }
+    for (JsonObject ticket :
+        newOrders.stream().flatMap(order -> shop.tickets(order).stream()).toList()) {
+      assertThat(Scanner.isSigned(ticket.getString("code"), now.getString("publicKey")))
+          .as("%s", ticket)
+          .isTrue();
     }
   }
 

@@ -128,6 +128,8 @@ class SavedReleaseTest {
     installation.restart();
     assertShowsWhatTheReleaseShowed(installation, history);
 
+    assertThat(installation.shop().api().get("/v1/signing-keys").getJsonArray("toReplace").encode())
+        .contains("signing-key", "api-key");
     List<Order> orders = new ContinuedSales(installation).sell();
 
     if (installation.manifest.version() >= Since.TICKETS) {

@@ -32,7 +32,9 @@ record Credentials(
     Opened order = gala.buy(seat);
     return new Credentials(
         node.token(),
-        TestStaff.session(node.post("/admin/session", "{}", node.secretKey())),
+        TestStaff.session(
+            node.post(
+                "/admin/session", JsonObject.of("secretKey", node.secretKey()).encode(), null)),
         scannerToken(node),
         order,
         ticketOf(gala, order));

@@ -20,6 +20,7 @@ import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.SavedKeys;
+import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -68,7 +69,7 @@ class StolenBackupTest {
 
   @BeforeEach
   void sellAndBackUp() throws IOException, InterruptedException {
-    original = TestServer.start(folder.resolve("original"));
+    original = TestServer.startAdjustable(folder.resolve("original"));
     original.awaitPersonalData();
     long day = Duration.ofDays(1).toMillis();
     original
@@ -148,7 +149,8 @@ class StolenBackupTest {
             ? new FullBackup(folder.resolve(backup))
             : RestorePoint.find(folder.resolve(backup), null);
     report = ClusterRestore.restore(source, keys, folder.resolve("copy"), false, original.time());
-    TestServer copy = original.joinedBy(TestServer.config(folder.resolve("copy")));
+    ServerConfig config = TestServer.config(folder.resolve("copy"));
+    TestServer copy = original.joinedBy(config.withNode(config.node().withTime(original.time())));
     copy.awaitPersonalData();
     return copy;
   }
