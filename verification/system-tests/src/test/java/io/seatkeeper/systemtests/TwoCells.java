@@ -3,12 +3,14 @@ package io.seatkeeper.systemtests;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.replication.ClusterConfig;
+import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.TlsFiles;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMove.Phase;
 import io.seatkeeper.server.http.ServerConfig;
@@ -17,6 +19,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testbed.faults.SlowLink;
@@ -121,8 +124,12 @@ final class TwoCells implements AutoCloseable {
   /** Starts a restored copy of a cell, at a new address. */
   TestServer restore(Path backup, String name, String region, String cell) throws IOException {
     ServerConfig config = config(name, region, cell);
-    try (ClusterSetup setup = new ClusterSetup(config.node())) {
-      setup.restore(backup);
+    try {
+      var _ =
+          ClusterRestore.restore(
+              new FullBackup(backup), SealingKeys.NONE, config.node().dataDirectory(), false, time);
+    } catch (InterruptedException e) {
+      throw new AssertionError(e);
     }
     return eu.joinedBy(config);
   }

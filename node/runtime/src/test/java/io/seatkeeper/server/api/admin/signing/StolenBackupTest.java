@@ -82,7 +82,9 @@ class StolenBackupTest {
     addedKey = addKey(original, "shop");
     enterSecrets();
     original.backUpTo(folder.resolve("full"));
-    var _ = original.restorePoint();
+    original.closeWithBackup();
+    original = original.joinedBy(original.server().config());
+    gala = gala.on(original);
   }
 
   private void enterSecrets() {
@@ -126,15 +128,12 @@ class StolenBackupTest {
   }
 
   private static String addKey(TestServer node, String name) {
-    return (String)
-        succeeded(
-                node.send(
-                    "POST",
-                    "/v1/keys",
-                    node.secretKey(),
-                    JsonObject.of("name", name).encode(),
-                    Map.of("Idempotency-Key", name)))
-            .json("key");
+    return (String) succeeded(requestKey(node, name)).json("key");
+  }
+
+  private static Response requestKey(TestServer node, String name) {
+    String body = JsonObject.of("name", name).encode();
+    return node.send("POST", "/v1/keys", node.secretKey(), body, Map.of("Idempotency-Key", name));
   }
 
   @AfterEach
@@ -211,12 +210,11 @@ class StolenBackupTest {
     try (TestServer copy = restore("full", SealingKeys.NONE)) {
       TestShop stolen = gala.on(copy);
       String key = (String) stolen.getAsShop(issued.order()).json("key");
-      succeeded(copy.delete("/v1/keys/shop"));
 
       assertThat(Credentials.opens(gala, issued.order().order(), key)).isFalse();
       assertThat(Credentials.scans(original, Credentials.ticketOf(stolen, issued.order())))
           .isFalse();
-      assertThat(addKey(copy, "shop")).isNotEqualTo(addedKey);
+      assertThat(requestKey(copy, "shop").body()).doesNotContain(addedKey);
       assertThat(copy.get("/v1/webhooks").body()).doesNotContain(webhookSecret);
     }
   }
