@@ -20,7 +20,10 @@ services:
     restart: unless-stopped
     depends_on:
       backup-folders: {condition: service_completed_successfully}
-    # Plain HTTP and /metrics stay on this machine. Buyers come through HTTPS, or through a proxy of yours.
+    # Only the other containers reach this port. Not a setting, which older images would reject.
+    environment:
+      SEATKEEPER_METRICS_ADDRESS: 0.0.0.0:7301
+    # Plain HTTP stays on this machine. Buyers come through HTTPS, or through a proxy of yours.
     ports:
       - ${SEATKEEPER_PORT:-127.0.0.1:8080}:8080
       - ${SEATKEEPER_ACME_PORT:-80}:80

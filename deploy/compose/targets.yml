@@ -1,3 +1,3 @@
 # What the Compose file's Prometheus scrapes.
-- targets: ["node:8080"]
+- targets: ["node:7301"]
   labels: {cluster: main, instance: node}

@@ -1,7 +1,7 @@
 # Prometheus (2.42 or newer) for a Seatkeeper cluster. docs/operators/monitoring.md says what it watches and why.
 #
 # It is used as it is: what differs between installations is in the two files it names, which it reads again when they change:
-#   targets.yml         every node's HTTP API, with the cluster's and the node's name
+#   targets.yml         every node's metrics port, with the cluster's and the node's name
 #   alertmanagers.yml   where Alertmanager is
 # and, if you like, in the label `runbooks` below.
 # Paths count from this file. `seatkeeper cluster --monitoring` runs exactly this file.

@@ -16,6 +16,12 @@ variable "trusted_proxies" {
   type = list(string)
 }
 
+# Where /metrics listens, which needs no key. Use 0.0.0.0 once a firewall admits only Prometheus to the port `metrics`.
+variable "metrics_host" {
+  type    = string
+  default = "127.0.0.1"
+}
+
 # Docker rejects more than the daemon's own limit, unless it may raise that.
 variable "open_files" {
   type    = number
@@ -77,6 +83,7 @@ job "seatkeeper-gateway" {
     network {
       mode = "host"
       port "http" {}
+      port "metrics" {}
     }
 
     shutdown_delay = "3s"
@@ -108,6 +115,12 @@ job "seatkeeper-gateway" {
           grace = "2m"
         }
       }
+    }
+
+    service {
+      name     = "seatkeeper-gateway-metrics"
+      port     = "metrics"
+      provider = "nomad"
     }
 
     task "gateway" {
@@ -152,6 +165,9 @@ job "seatkeeper-gateway" {
       # Code is loaded from what the libraries unpack, which a tmpfs of Docker does not allow.
       env {
         JDK_JAVA_OPTIONS = "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError -Djava.io.tmpdir=/local"
+
+        # Not a setting, which older images would reject.
+        SEATKEEPER_METRICS_ADDRESS = "${var.metrics_host}:${NOMAD_PORT_metrics}"
       }
 
       template {

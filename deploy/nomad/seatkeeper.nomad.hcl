@@ -39,6 +39,12 @@ variable "trusted_proxies" {
   default = []
 }
 
+# Where /metrics listens, which needs no key. Use 0.0.0.0 once a firewall admits only Prometheus to the port `metrics`.
+variable "metrics_host" {
+  type    = string
+  default = "127.0.0.1"
+}
+
 variable "count" {
   type    = number
   default = 3
@@ -168,6 +174,9 @@ job "seatkeeper" {
       port "gateway" {
         static = 7201
       }
+      port "metrics" {
+        static = 7301
+      }
     }
 
     # It leaves the catalogue first, then it is told to stop.
@@ -195,6 +204,12 @@ job "seatkeeper" {
         interval = "5s"
         timeout  = "10s"
       }
+    }
+
+    service {
+      name     = "seatkeeper-metrics"
+      port     = "metrics"
+      provider = "nomad"
     }
 
     # An empty node joins the cluster. The founder bootstraps one only if all seeds confirm that they are empty too.
@@ -324,8 +339,9 @@ EOT
       env {
         JDK_JAVA_OPTIONS = "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError -Djava.io.tmpdir=/local"
 
-        # Not a setting, which older images would reject.
-        SEATKEEPER_ZONE = "${node.datacenter}"
+        # Not settings, which older images would reject.
+        SEATKEEPER_ZONE            = "${node.datacenter}"
+        SEATKEEPER_METRICS_ADDRESS = "${var.metrics_host}:${NOMAD_PORT_metrics}"
       }
 
       volume_mount {

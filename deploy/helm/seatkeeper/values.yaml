@@ -103,6 +103,7 @@ ports:
   http: 8080
   peer: 7101
   gateway: 7201
+  metrics: 7301
 
 # How long a pod that is told to stop answers 503 on /health/ready while it serves everything else.
 drainMillis: 5000
@@ -165,7 +166,7 @@ networkPolicy:
   ingressFrom: null
   # The nodes of other cells, which may use the peer port: NetworkPolicyPeers, such as [{ipBlock: {cidr: 10.245.0.0/16}}].
   cellsFrom: []
-  # Who may read /metrics, which is on the same port: the policy lets them ask the API too. They have no key.
+  # Who may reach the metrics port, which needs no key and shows sales figures and the keys of drafts.
   monitoringFrom:
     - namespaceSelector:
         matchLabels:

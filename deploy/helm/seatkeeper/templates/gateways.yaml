@@ -68,9 +68,14 @@ spec:
           args: [serve, --config, /etc/seatkeeper/seatkeeper.yaml]
           env:
             {{- include "seatkeeper.gatewayEnvironment" . | nindent 12 }}
+            # Not a setting, which older images would reject. No Service for clients leads to this port.
+            - name: SEATKEEPER_METRICS_ADDRESS
+              value: 0.0.0.0:{{ int .Values.ports.metrics }}
           ports:
             - name: http
               containerPort: {{ int .Values.ports.http }}
+            - name: metrics
+              containerPort: {{ int .Values.ports.metrics }}
           {{- include "seatkeeper.probes" . | nindent 10 }}
           # Three minutes without a response: restarting a gateway that is merely busy overloads the others.
           livenessProbe:

@@ -49,7 +49,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       ports:
         - protocol: TCP
-          port: http
+          port: metrics
     {{- end }}
 {{- if .Values.gateways.enabled }}
 ---
@@ -77,7 +77,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       ports:
         - protocol: TCP
-          port: http
+          port: metrics
     {{- end }}
 {{- end }}
 {{- end }}

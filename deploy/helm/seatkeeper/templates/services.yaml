@@ -73,6 +73,6 @@ spec:
     app.kubernetes.io/name: seatkeeper
     app.kubernetes.io/instance: {{ .Release.Name }}
   ports:
-    - name: http
-      port: {{ int .Values.ports.http }}
-      targetPort: http
+    - name: metrics
+      port: {{ int .Values.ports.metrics }}
+      targetPort: metrics

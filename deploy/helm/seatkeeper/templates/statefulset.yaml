@@ -125,6 +125,9 @@ spec:
                 fieldRef:
                   fieldPath: metadata.name
             {{- include "seatkeeper.environment" . | nindent 12 }}
+            # Not a setting, which older images would reject. No Service for clients leads to this port.
+            - name: SEATKEEPER_METRICS_ADDRESS
+              value: 0.0.0.0:{{ int .Values.ports.metrics }}
             # Kubernetes 1.35 and later copy this label from the machine. Not a setting, which older images would reject.
             - name: SEATKEEPER_ZONE
               valueFrom:
@@ -133,6 +136,8 @@ spec:
           ports:
             - name: http
               containerPort: {{ int .Values.ports.http }}
+            - name: metrics
+              containerPort: {{ int .Values.ports.metrics }}
             - name: peer
               containerPort: {{ int .Values.ports.peer }}
             # Open without gateways too, so that enabling them restarts no node.

@@ -16,6 +16,24 @@ const page = document.querySelector('[event]');
 /** @param {string} attribute */
 const named = (attribute) => encodeURIComponent(page?.getAttribute(attribute) ?? '');
 
+/** Shows a draft. Unlike a query, a cookie stays out of access logs, and the live feed sends it too. */
+const PREVIEW_COOKIE = `seatkeeper-preview-${named('event')}=`;
+
+/** Moves a preview link's token into cookies, and loads the page again with them. */
+function openPreview() {
+  const [, token] = /^#preview=([\w.-]{1,60})$/.exec(location.hash) ?? [];
+  if (token) {
+    for (const folder of ['/e/', '/v1/events/']) {
+      document.cookie = `${PREVIEW_COOKIE}${token}; Path=${folder}${named('event')}; SameSite=Lax${location.protocol === 'https:' ? '; Secure' : ''}`;
+    }
+    history.replaceState(null, '', location.pathname + location.search);
+    location.reload();
+  }
+}
+
+openPreview();
+addEventListener('hashchange', openPreview);
+
 /** Without what the payment provider appends after a redirect, which the API rejects. */
 const [query] = location.search.split('&payment_');
 
@@ -35,10 +53,24 @@ function ask(address) {
     .finally(() => clearTimeout(timer));
 }
 
-/** @type {any} */ (globalThis)[Symbol.for('seatkeeper.early')] = new Map((FIRST[page?.localName ?? ''] ?? []).map((path) => {
+/** A sandboxed frame may not read cookies. */
+function hasPreview() {
+  try {
+    return document.cookie.includes(PREVIEW_COOKIE);
+  } catch {
+    return false;
+  }
+}
+
+const hadPreview = hasPreview();
+const early = new Map((FIRST[page?.localName ?? ''] ?? []).map((path) => {
   const { href } = new URL(`/v1/events/${named('event')}${path}`, location.href);
   return [href, ask(href)];
 }));
+/** @type {any} */ (globalThis)[Symbol.for('seatkeeper.early')] = early;
+
+// An order of a draft comes with that cookie, too late for the request about its event.
+Promise.all(early.values()).then(() => !hadPreview && hasPreview() && location.reload());
 
 // A browser's first date and first price take it longer than drawing a house. It has the time now.
 setTimeout(() => {

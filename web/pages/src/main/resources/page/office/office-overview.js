@@ -9,6 +9,7 @@ import { orderTable, tableStyle } from './order-table.js';
 import './overview-attention.js';
 import './overview-checklist.js';
 import { formatTotal, readSales, renderMeter, renderSources, renderTrend, renderTypes, salesOn, salesStyle, todayIn, totalsOf } from './overview-sales.js';
+import './overview-preview.js';
 import './overview-share.js';
 import { money } from './price-list.js';
 import { textsOf } from './texts.js';
@@ -99,7 +100,8 @@ export class OfficeOverview extends OfficePart {
       <div class="split">
         <div class="stack">${started ? this.renderSales(sales) : html`
           <section class="card" id="no-sales"><h2>${text('overview.noSales')}</h2><p class="hint">${text('overview.noSalesHint')}</p></section>${this.renderChecklist(figures, sales)}`}</div>
-        <div class="stack"><overview-share .desk=${desk} .event=${event} .poster=${show?.picture ?? ''}></overview-share>
+        <div class="stack">${this.draft && desk.session?.role !== 'reader' ? html`<overview-preview .desk=${desk} .event=${event}></overview-preview>` : nothing}
+          <overview-share .desk=${desk} .event=${event} .poster=${show?.picture ?? ''}></overview-share>
           ${started ? this.renderChecklist(figures, sales) : nothing}</div></div></div>`;
   }
 

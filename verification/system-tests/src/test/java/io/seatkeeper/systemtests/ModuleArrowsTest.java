@@ -118,6 +118,7 @@ class ModuleArrowsTest {
           "admin.reconciliation",
           "admin.events",
           "admin.overview",
+          "admin.drafts",
           "admin.runs",
           "admin.archive",
           "admin.analytics",

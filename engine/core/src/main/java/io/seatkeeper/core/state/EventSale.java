@@ -18,6 +18,12 @@ public record EventSale(SaleState state, boolean opened, SaleSchedule schedule, 
   public static final EventSale DRAFT =
       new EventSale(SaleState.DRAFT, false, SaleSchedule.NONE, false);
 
+  /** Whether the event is a draft, or was closed without ever having had a sale or a schedule. */
+  public boolean isUnannounced() {
+    return state == SaleState.DRAFT
+        || (state == SaleState.CLOSED && !opened && schedule.equals(SaleSchedule.NONE));
+  }
+
   /** Sets the state and lifts a stop. Going on sale marks it as opened. */
   public EventSale withState(SaleState newState) {
     return new EventSale(newState, opened || newState == SaleState.ON_SALE, schedule, false);

@@ -38,11 +38,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles a gateway's requests: serves its own health checks and metrics, rejects requests over its
- * limits, and forwards everything else.
+ * Handles a gateway's requests: serves its own health checks, rejects requests over its limits, and
+ * forwards everything else.
  */
 final class GatewayRequestHandler implements RequestListener, Upstream {
-  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
   private static final String FIGURES = "/figures";
   private static final int KEY_UNKNOWN = 401;
   private static final int TOO_MANY = 429;
@@ -161,7 +160,7 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
       case "/health/live" -> respond(request, health("live", true));
       case "/health/ready" -> respond(request, health("ready", isServing()));
       case "/health/serving" -> respond(request, health("serving", isServing()));
-      case "/metrics" -> serveMetrics(request);
+      case "/metrics" -> rejectScrape(request);
       default -> {
         long beganNanos = EventLoopMailbox.nanos();
         try {
@@ -194,22 +193,13 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
     return healthy ? response : response.withHeader("retry-after", "1");
   }
 
-  /** The HTTPS port is public, and a gateway has no keys with which to authenticate operators. */
-  private void serveMetrics(HttpServerRequest request) {
-    if (request.isSSL()) {
-      reject(
-          request,
-          Problem.of(
-              ProblemCode.PATH_UNKNOWN,
-              "A gateway serves metrics only on its plain HTTP port. Use that port."));
-      return;
-    }
-    vertx
-        .executeBlocking(metricRegistry::scrape)
-        .onSuccess(
-            text ->
-                respond(request, ApiResponse.of(200, PROMETHEUS, Buffer.buffer(text).getBytes())))
-        .onFailure(failure -> reject(request, Problems.of(failure)));
+  /** These ports are public, and a gateway has no keys with which to authenticate operators. */
+  private void rejectScrape(HttpServerRequest request) {
+    reject(
+        request,
+        Problem.of(
+            ProblemCode.PATH_UNKNOWN,
+            "A gateway serves metrics only at its metrics.address. Use that port."));
   }
 
   private void respond(HttpServerRequest request, ApiResponse response) {

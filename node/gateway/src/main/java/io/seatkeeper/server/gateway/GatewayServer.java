@@ -3,9 +3,13 @@ package io.seatkeeper.server.gateway;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
+import io.seatkeeper.server.exchange.ResponseWriter;
 import io.seatkeeper.server.listener.ConnectionLimits;
+import io.seatkeeper.server.listener.HttpsAddress;
+import io.seatkeeper.server.listener.HttpsPolicy;
 import io.seatkeeper.server.listener.HttpsPort;
 import io.seatkeeper.server.listener.Listeners;
+import io.seatkeeper.server.listener.MetricsPort;
 import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.vertx.core.Vertx;
@@ -58,16 +62,23 @@ public final class GatewayServer implements AutoCloseable {
           () -> certificates.firstExpiry().toEpochMilli() / 1000.0);
     }
     List<TlsPort> others = new ArrayList<>();
+    HttpsAddress https = HttpsAddress.NONE;
     if (httpsCertificates != null && config.https() != null) {
       config.https().registerExpiryMetric(httpsCertificates, metricRegistry);
       others.add(new HttpsPort(config.host(), config.https().port(), httpsCertificates));
+      https = HttpsAddress.of(config.https().port(), httpsCertificates, time);
     }
     this.listeners =
         Listeners.open(
             vertx,
             config.host(),
             config.port(),
-            requestHandler,
+            new HttpsPolicy(
+                requestHandler,
+                https,
+                config.proxies(),
+                _ -> false,
+                new ResponseWriter(config.origins())),
             others,
             new ConnectionLimits(config.bounds(), config.proxies()));
   }
@@ -109,6 +120,10 @@ public final class GatewayServer implements AutoCloseable {
   public String statusLine() {
     return "gateway: %d of %d data nodes are ready"
         .formatted(requestHandler.nodes().readyCount(), requestHandler.nodes().all().size());
+  }
+
+  public MetricsPort metricsPort() {
+    return new MetricsPort(listeners, metricRegistry);
   }
 
   public int port() {

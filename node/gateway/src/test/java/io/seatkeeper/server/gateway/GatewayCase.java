@@ -2,6 +2,7 @@ package io.seatkeeper.server.gateway;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.Rate;
@@ -12,6 +13,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -35,6 +37,7 @@ abstract class GatewayCase {
 
   private final Vertx vertx = Vertx.vertx();
   final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final int metricsPort = FreePort.any();
   FakeDataNode first;
   FakeDataNode second;
   private GatewayServer gateway;
@@ -56,6 +59,7 @@ abstract class GatewayCase {
                 new Rate(1, 3),
                 TrustedProxies.NONE,
                 AllowedOrigins.ALL));
+    gateway.metricsPort().open(new InetSocketAddress("127.0.0.1", metricsPort));
     awaitReadyNodes(2);
   }
 
@@ -93,7 +97,7 @@ abstract class GatewayCase {
   void awaitReadyNodes(int count) {
     await(
         count + " nodes are ready",
-        () -> body("/metrics").contains("seatkeeper_gateway_nodes_ready " + count + ".0"));
+        () -> metrics().contains("seatkeeper_gateway_nodes_ready " + count + ".0"));
   }
 
   HttpResponse<String> get(String path) throws IOException, InterruptedException {
@@ -103,6 +107,15 @@ abstract class GatewayCase {
   int status(String path) {
     try {
       return get(path).statusCode();
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  String metrics() {
+    URI url = URI.create("http://127.0.0.1:" + metricsPort + "/metrics");
+    try {
+      return client.send(HttpRequest.newBuilder(url).build(), BodyHandlers.ofString()).body();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -122,7 +122,7 @@ class GatewayPassageTest extends GatewayCase {
     assertThat(answer.statusCode()).isEqualTo(405);
     assertThat(answer.headers().firstValue("allow").orElse("")).startsWith("GET, ");
     assertThat(asked()).isEmpty();
-    assertThat(body("/metrics")).contains("method=\"other\"").doesNotContain("BREW");
+    assertThat(metrics()).contains("method=\"other\"").doesNotContain("BREW");
   }
 
   @Test
@@ -140,7 +140,7 @@ class GatewayPassageTest extends GatewayCase {
     assertThat(refused).isPositive();
     assertThat(post("/v1/events/e/bookings", "b", "k").statusCode()).isEqualTo(200);
     String counted = "route=\"none\",status=\"503\"} " + refused;
-    assertThat(body("/metrics").lines())
+    assertThat(metrics().lines())
         .contains("seatkeeper_refused_total{reason=\"admission\"} " + refused + ".0")
         .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} 0.0")
         .anyMatch(
@@ -214,7 +214,13 @@ class GatewayPassageTest extends GatewayCase {
     HttpResponse<Stream<String>> feed = watch("42");
 
     assertThat(feed.body().findFirst()).contains("id: 42");
-    assertThat(get("/metrics").body()).contains("seatkeeper_watchers");
+    assertThat(metrics()).contains("seatkeeper_watchers");
+  }
+
+  @Test
+  void shouldServeNoMetricsOnTheBuyersPort() {
+    assertThat(status("/metrics")).isEqualTo(404);
+    assertThat(asked()).isEmpty();
   }
 
   @Test

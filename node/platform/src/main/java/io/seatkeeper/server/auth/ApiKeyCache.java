@@ -275,6 +275,29 @@ public final class ApiKeyCache {
     }
   }
 
+  /** False too while this node has not read any workspace. */
+  public boolean hasOnlyTestMode() {
+    return hasMode(Mode.TEST) && !hasMode(Mode.LIVE);
+  }
+
+  /** Whether a key is this node's operator key. */
+  public boolean isOperatorKey(String key) {
+    return operatorKeyHash != null && sameHash(operatorKeyHash, WorkspaceKeys.hash(key));
+  }
+
+  /** An existing workspace's signer, for callers who present none of its keys; may block. */
+  public HoldTokenSigner signerOf(String workspace) {
+    refresh();
+    return ring.byHash.values().stream()
+        .filter(credential -> credential.secret() && credential.workspace().equals(workspace))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                Problem.of(ProblemCode.NOT_CAUGHT_UP, "The node has not caught up. Retry shortly.")
+                    .toException())
+        .tokens();
+  }
+
   public boolean hasMode(Mode mode) {
     return ring.byHash.values().stream().anyMatch(credential -> credential.mode() == mode);
   }

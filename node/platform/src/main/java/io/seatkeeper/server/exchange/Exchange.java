@@ -17,6 +17,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -41,6 +42,7 @@ public final class Exchange {
   private @Nullable Consumer<ApiResponse> interceptor;
   private BackgroundBudget.@Nullable Share budget;
   private @Nullable Predicate<Problem> retry;
+  private UnaryOperator<Problem> translation = UnaryOperator.identity();
   private boolean responded;
   private @Nullable String requestId;
 
@@ -254,7 +256,7 @@ public final class Exchange {
     if (retry != null && !responded && retry.test(problem)) {
       interceptor = null;
     } else if (claimResponse()) {
-      pipeline.writeResponse(this, problem);
+      pipeline.writeResponse(this, translation.apply(problem));
     }
   }
 
@@ -302,6 +304,11 @@ public final class Exchange {
   /** Offers each error to a step, which returns true if it will handle the request again. */
   public void retryOn(Predicate<Problem> step) {
     retry = step;
+  }
+
+  /** Replaces the error that the client gets. */
+  public void translateProblems(UnaryOperator<Problem> step) {
+    translation = step;
   }
 
   private boolean claimResponse() {

@@ -2,10 +2,21 @@ package io.seatkeeper.server.exchange;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
+import java.util.Locale;
+import java.util.Set;
 
 /** This node's origin as clients see it. */
 public final class OwnOrigin {
+  private static final Set<String> LOCALHOST = Set.of("localhost", "127.0.0.1", "[::1]", "::1");
+
   private OwnOrigin() {}
+
+  /** Whether the client has addressed its own machine. */
+  public static boolean isLocalhost(HttpServerRequest request) {
+    HostAndPort authority = request.authority();
+    String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
+    return LOCALHOST.contains(host) || host.endsWith(".localhost");
+  }
 
   /** The origin that a request was sent to; empty when it does not say. */
   public static String of(HttpServerRequest request) {

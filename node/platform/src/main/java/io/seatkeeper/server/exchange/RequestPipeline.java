@@ -64,6 +64,7 @@ public final class RequestPipeline implements RequestListener {
   private final ConcurrencyBudget scrapes = new ConcurrencyBudget(MAX_SCRAPES);
   private final ResponseWriter writer;
   private final RateLimiter rateLimiter;
+  private final TrustedProxies proxies;
   private final AdmissionController admissionController;
   private final Tracing tracing;
   private final TroubledRequests troubled;
@@ -100,6 +101,7 @@ public final class RequestPipeline implements RequestListener {
     this.bounds = bounds;
     this.writer = new ResponseWriter(origins);
     this.rateLimiter = new RateLimiter(limits, keys, time);
+    this.proxies = limits.proxies();
     this.tracing = tracing;
     this.troubled = troubled;
     this.pages = pages;
@@ -191,7 +193,10 @@ public final class RequestPipeline implements RequestListener {
       return;
     }
     Route found = RequestValidator.requireRoute(match, request);
-    Route route = request.isSSL() ? found.overTls() : found;
+    Route route =
+        found.access() == RouteAccess.INSIDE && !isInside(request)
+            ? found.requiringSecretKey(keys)
+            : found;
     exchange.setRoute(route, match.values(), RequestValidator.parseQuery(route, request.query()));
     if (isApi(request.path()) && !inProgress.hasHeadroom(route.hasPriority())) {
       throw Problems.overloaded(1).toException();
@@ -207,6 +212,11 @@ public final class RequestPipeline implements RequestListener {
     } else {
       authenticate(exchange, route);
     }
+  }
+
+  /** A proxy on this machine can hide itself, so a live node trusts nobody for being local. */
+  private boolean isInside(HttpServerRequest request) {
+    return !request.isSSL() && proxies.isDirectFromThisMachine(request) && keys.hasOnlyTestMode();
   }
 
   private void startTrace(Exchange exchange, Route route) {

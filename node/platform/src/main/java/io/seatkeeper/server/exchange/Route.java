@@ -131,23 +131,23 @@ public record Route(
 
   /** Enforces {@link RouteScope#CLUSTER}. */
   public Route withScopeCheck(ApiKeyCache keys) {
-    if (scope != RouteScope.CLUSTER || method.equals(HttpMethod.GET)) {
-      return this;
-    }
-    return withEndpoint(
-        exchange -> {
-          keys.requireClusterAccess(exchange.credential());
-          endpoint.handle(exchange);
-        });
+    return scope == RouteScope.CLUSTER ? withEndpoint(requiringClusterAccess(keys)) : this;
+  }
+
+  private Endpoint requiringClusterAccess(ApiKeyCache keys) {
+    return exchange -> {
+      keys.requireClusterAccess(exchange.credential());
+      endpoint.handle(exchange);
+    };
   }
 
   public Route withEndpoint(Endpoint other) {
     return copy(access, other);
   }
 
-  /** The route as the HTTPS port serves it. */
-  Route overTls() {
-    return access == RouteAccess.INSIDE ? copy(RouteAccess.SECRET, endpoint) : this;
+  /** A route with {@link RouteAccess#INSIDE} as it is served to a caller who may be a stranger. */
+  Route requiringSecretKey(ApiKeyCache keys) {
+    return copy(RouteAccess.SECRET, requiringClusterAccess(keys));
   }
 
   private Route copy(RouteAccess newAccess, Endpoint newEndpoint) {

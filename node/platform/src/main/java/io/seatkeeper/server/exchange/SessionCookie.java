@@ -55,14 +55,19 @@ public final class SessionCookie {
 
   /** Returns the cookie's value; null if the request has none. */
   public static @Nullable String read(HttpServerRequest request) {
+    return read(request, NAME);
+  }
+
+  /** Returns another cookie's value; null if the request has none. */
+  public static @Nullable String read(HttpServerRequest request, String name) {
     String header = request.getHeader(HttpHeaders.COOKIE);
     if (header == null) {
       return null;
     }
     for (String pair : header.split(";", -1)) {
       String trimmed = pair.strip();
-      if (trimmed.startsWith(NAME + "=")) {
-        return trimmed.substring(NAME.length() + 1);
+      if (trimmed.startsWith(name + "=")) {
+        return trimmed.substring(name.length() + 1);
       }
     }
     return null;

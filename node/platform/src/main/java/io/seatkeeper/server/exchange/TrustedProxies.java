@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,23 @@ public final class TrustedProxies {
             ? null
             : parseHop(connected.hostAddress());
     return client != null && trusts(client.address()) ? Peer.PROXY : Peer.STRANGER;
+  }
+
+  public static boolean isLoopback(@Nullable SocketAddress address) {
+    ClientConnection peer =
+        address == null || address.hostAddress() == null ? null : parseHop(address.hostAddress());
+    return peer != null && peer.address().isLoopbackAddress();
+  }
+
+  /** Whether a request comes from a program on this machine, with no sign of a proxy. */
+  boolean isDirectFromThisMachine(HttpServerRequest request) {
+    String host = request.authority() == null ? "" : request.authority().host();
+    InetAddress addressed = CidrRange.parseAddress(host);
+    return isLoopback(request.remoteAddress())
+        && peer(request.connection()) == Peer.STRANGER
+        && (OwnOrigin.isLocalhost(request) || (addressed != null && addressed.isLoopbackAddress()))
+        && Stream.concat(PROXY_HEADERS.stream(), Stream.of("x-forwarded-proto", "x-real-ip"))
+            .noneMatch(request.headers()::contains);
   }
 
   /** The address a request comes from; null when its connection has none. */

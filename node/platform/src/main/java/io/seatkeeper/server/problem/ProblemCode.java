@@ -27,6 +27,7 @@ public enum ProblemCode {
   SESSION_UNKNOWN(401, "The session has ended."),
   CSRF_TOKEN_WRONG(403, "A write in a session needs the session's CSRF token."),
   ORIGIN_FOREIGN(403, "The request comes from another site's page."),
+  HTTPS_REQUIRED(403, "Secret keys, sessions and passwords must be sent over HTTPS."),
   TEST_MODE_ONLY(403, "This is only available in test workspaces."),
 
   IDEMPOTENCY_KEY_MISSING(400, "A request that changes something needs an idempotency key."),

@@ -4,7 +4,7 @@ package io.seatkeeper.server.route;
 public enum RouteAccess {
   /** None, and none is looked at. */
   OPEN,
-  /** None where operators ask; the secret key on the HTTPS port, which is for visitors. */
+  /** The secret key, except from the machine of a node that has no live workspace. */
   INSIDE,
   /** None, but one that is shown is honoured. */
   OPTIONAL,

@@ -8,7 +8,7 @@ public enum RouteScope {
   EVENT,
   /** One workspace, or events of it that the path does not name. */
   WORKSPACE,
-  /** All workspaces. Once a live workspace exists, test keys cannot make such changes. */
+  /** All workspaces. Once a live workspace exists, test keys cannot call such routes. */
   CLUSTER,
   /** The node that receives the request. */
   NODE;

@@ -6,6 +6,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.cluster.ClusterEndpoints;
 import io.seatkeeper.server.upgrade.RequestCounts;
 import io.seatkeeper.server.upgrade.UpgradeTarget;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -205,6 +207,25 @@ public final class ClusterUpgradeTarget implements UpgradeTarget {
 
   @Override
   public Optional<RequestCounts> requestCounts(String node) throws InterruptedException {
+    Optional<RequestCounts> reported = reportedCounts(node);
+    return reported.isPresent() ? reported : scrapedCounts(node);
+  }
+
+  /** Asks at the peer port, because the HTTP port of a live node needs a key for metrics. */
+  private Optional<RequestCounts> reportedCounts(String node) {
+    try {
+      return operator
+          .fetchReport(
+              operator.hellos().stream().filter(peer -> peer.name().equals(node)).toList(),
+              ClusterEndpoints.REQUESTS_SUBJECT)
+          .map(report -> RequestCounts.parse(new String(report, StandardCharsets.UTF_8)));
+    } catch (PeerUnreachableException | PeerRefusedException _) {
+      return Optional.empty();
+    }
+  }
+
+  /** For the builds that an upgrade starts from, which lack that report and need no key. */
+  private Optional<RequestCounts> scrapedCounts(String node) throws InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(url(node).resolve("/metrics")).timeout(TIMEOUT).build();
     try {

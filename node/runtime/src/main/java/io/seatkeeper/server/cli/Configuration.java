@@ -35,13 +35,14 @@ import org.jspecify.annotations.Nullable;
  * @param port the port; 0 for any free one
  * @param workspace the workspace that the first start founds
  * @param mode its mode
- * @param keysFile where its keys are written; null for nowhere
+ * @param keysFile where its keys are written; null for the default
  * @param http what bounds the HTTP side
  * @param limits how often callers may ask
  * @param origins which other sites' pages may read answers
  * @param retries what is remembered to answer retries
  * @param logFormat how the lines of the log are written
  * @param telemetry what the node tells of its requests
+ * @param metricsAddress where metrics are served without a key
  * @param exitDelayMillis how long a node that ends itself can still be asked why
  * @param gatewayPort where gateways reach it; 0 for nowhere
  * @param stripe how it takes money with Stripe; null for not at all
@@ -65,6 +66,7 @@ public record Configuration(
     RetryMemory retries,
     LogFormat logFormat,
     Telemetry telemetry,
+    MetricsAddress metricsAddress,
     long exitDelayMillis,
     int gatewayPort,
     @Nullable StripeSettings stripe,
@@ -126,7 +128,10 @@ public record Configuration(
     YamlSection logs = root.section("logs");
     YamlSection traces = root.section("traces");
     LogFormat format = TelemetrySettings.readLogFormat(logs);
-    Telemetry telemetry = TelemetrySettings.read(root, logs, traces);
+    YamlSection metrics = root.section("metrics");
+    Telemetry telemetry = TelemetrySettings.read(root, metrics, logs, traces);
+    MetricsAddress metricsAddress = MetricsAddress.read(metrics);
+    metrics.rejectUnknownKeys();
     logs.rejectUnknownKeys();
     traces.rejectUnknownKeys();
     GatewayConfig gateway =
@@ -156,6 +161,7 @@ public record Configuration(
         retries,
         format,
         telemetry,
+        metricsAddress,
         endMillis,
         gatewayPort,
         stripe,
@@ -191,6 +197,7 @@ public record Configuration(
         retries,
         logFormat,
         telemetry,
+        metricsAddress,
         exitDelayMillis,
         gatewayPort,
         stripe,

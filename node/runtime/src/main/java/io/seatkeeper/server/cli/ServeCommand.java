@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.raft.ListenCheck;
@@ -14,7 +15,9 @@ import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.systemd.SystemdNotifier;
 import io.seatkeeper.server.telemetry.LogFormat;
 import io.seatkeeper.server.warmup.WarmUpTask;
+import java.io.Console;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -31,7 +34,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Runs a node. The first start on a data directory creates a workspace and prints its keys,"
-          + " once.",
+          + " once. Live keys are printed only to a terminal, and otherwise written to a file.",
       "SIGTERM and Ctrl-C shut it down gracefully: it completes the requests in progress and closes"
           + " its log.",
       "Options override the configuration file, which docs/operators/configuration.md describes."
@@ -124,6 +127,10 @@ public final class ServeCommand implements Callable<Integer> {
       if (configuration.https() != null) {
         check.reserve(configuration.host(), configuration.https().port(), "'http.tls.port'");
       }
+      InetSocketAddress metrics = configuration.metricsAddress().configured();
+      if (metrics != null) {
+        check.reserve(metrics.getHostString(), metrics.getPort(), "'metrics.address'");
+      }
       if (cluster != null && configuration.gateway() == null) {
         check.reserve(
             cluster.listenHost(), cluster.port(), "'cluster.address' or 'cluster.listen'");
@@ -151,6 +158,7 @@ public final class ServeCommand implements Callable<Integer> {
         },
         fatalExit,
         systemd);
+    configuration.metricsAddress().open(server.metricsPort(), configuration.port());
     if (configuration.backup() != null) {
       server.startBackup(configuration.backup(), configuration.telemetry().node());
     }
@@ -180,6 +188,7 @@ public final class ServeCommand implements Callable<Integer> {
     }
     SystemdNotifier systemd = systemdNotifier();
     addShutdownHook(server::close, createFatalExit(configuration, systemd), systemd);
+    configuration.metricsAddress().open(server.metricsPort(), configuration.port());
     systemd.notifyReady(() -> true, server::statusLine);
     return serveUntilStopped(configuration.host(), server.port());
   }
@@ -214,7 +223,7 @@ public final class ServeCommand implements Callable<Integer> {
               configuration.mail()),
           StripeProvider.settings(configuration.stripe(), configuration.node().scheduler()),
           configuration.integrations(),
-          keys -> outputKeys(keys, configuration.keysFile()));
+          keys -> outputKeys(keys, keysFileFor(keys, configuration)));
     } catch (NodeStartException e) {
       throw new CommandException(exitCodeOf(e), String.valueOf(e.getMessage()), e);
     } catch (IOException e) {
@@ -253,9 +262,20 @@ public final class ServeCommand implements Callable<Integer> {
   }
 
   /**
-   * Outputs a new workspace's keys; on failure returns false, and the next start retries. Standard
-   * output ends up in shipped logs, so they are printed only if no file is given.
+   * The file for a new workspace's keys; null to print them. Redirected output may end up in
+   * shipped logs, so it gets only test keys, which scripts read there. The journal gets none.
    */
+  private static @Nullable Path keysFileFor(WorkspaceKeys keys, Configuration configuration) {
+    Console console = System.console();
+    boolean mayPrint =
+        (console != null && console.isTerminal())
+            || (keys.mode() == Mode.TEST && !SystemdNotifier.isOutputJournal(System.getenv()));
+    return configuration.keysFile() != null || mayPrint
+        ? configuration.keysFile()
+        : configuration.node().dataDirectory().toAbsolutePath().resolve("keys");
+  }
+
+  /** Outputs a new workspace's keys; on failure returns false, and the next start retries. */
   private static boolean outputKeys(WorkspaceKeys keys, @Nullable Path file) {
     if (file == null) {
       System.out.println("The keys of this node, shown this once:");

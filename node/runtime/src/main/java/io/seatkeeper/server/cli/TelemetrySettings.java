@@ -29,10 +29,9 @@ final class TelemetrySettings {
     return Objects.requireNonNull(format);
   }
 
-  static Telemetry read(YamlSection root, YamlSection logs, YamlSection traces) {
-    YamlSection metrics = root.section("metrics");
+  static Telemetry read(
+      YamlSection root, YamlSection metrics, YamlSection logs, YamlSection traces) {
     boolean metered = metrics.bool("enabled", true);
-    metrics.rejectUnknownKeys();
     YamlSection monitoring = root.section("monitoring");
     URI alertmanager = readAlertmanagerUrl(monitoring);
     monitoring.rejectUnknownKeys();

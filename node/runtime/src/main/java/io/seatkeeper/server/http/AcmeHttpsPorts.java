@@ -50,6 +50,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
   private volatile String name = "";
   private volatile @Nullable Proof proof;
   private volatile @Nullable Issued installed;
+  private volatile @Nullable String origin;
   private Listeners.@Nullable OpenPort challengePort;
   private Listeners.@Nullable OpenPort https;
   private @Nullable PeerCertificates certificates;
@@ -76,6 +77,11 @@ final class AcmeHttpsPorts implements AutoCloseable {
     return issued == null ? Double.NaN : issued.untilMillis() / 1000.0;
   }
 
+  /** The origin that is served with a valid certificate; null while there is none. */
+  @Nullable String origin() {
+    return origin;
+  }
+
   private void reconcilePorts() {
     name = renewer.hostName();
     if (name.isEmpty()) {
@@ -88,8 +94,12 @@ final class AcmeHttpsPorts implements AutoCloseable {
     String before = fault;
     fault = "";
     try {
-      installCertificate(stored.issued());
+      Issued issued = stored.issued();
+      // After a change of the domain, the old certificate stays until the new one is issued.
+      boolean usable = installCertificate(issued) && issued != null && issued.name().equals(name);
+      origin = usable ? settings.origin(name) : null;
     } catch (IOException e) {
+      origin = null;
       fault = String.valueOf(e.getMessage());
     }
     try {
@@ -107,10 +117,14 @@ final class AcmeHttpsPorts implements AutoCloseable {
     renewer.setPortError(fault);
   }
 
-  /** The port follows the files, as it does for an operator's own certificate. */
-  private void installCertificate(@Nullable Issued issued) throws IOException {
+  /**
+   * The port follows the files, as it does for an operator's own certificate.
+   *
+   * @return whether there is a valid certificate
+   */
+  private boolean installCertificate(@Nullable Issued issued) throws IOException {
     if (issued == null || issued.untilMillis() < time.millis()) {
-      return;
+      return false;
     }
     HttpsSettings files =
         new HttpsSettings(settings.port(), folder.resolve("chain.pem"), folder.resolve("key.pem"));
@@ -130,6 +144,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
         https == null
             ? listeners.openTls(new HttpsPort(settings.host(), settings.port(), certificates))
             : https;
+    return true;
   }
 
   /** This port is public and unencrypted, so it serves only challenges and redirects. */
@@ -167,6 +182,7 @@ final class AcmeHttpsPorts implements AutoCloseable {
   }
 
   private void closePorts() {
+    origin = null;
     Stream.of(challengePort, https).filter(Objects::nonNull).forEach(Listeners.OpenPort::close);
     challengePort = null;
     https = null;

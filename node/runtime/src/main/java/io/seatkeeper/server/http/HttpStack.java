@@ -9,6 +9,9 @@ import io.seatkeeper.server.api.admin.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.admin.cluster.NodeReporter;
 import io.seatkeeper.server.api.admin.cluster.WarmUpControl;
 import io.seatkeeper.server.api.admin.cluster.WarmUpEndpoints;
+import io.seatkeeper.server.api.admin.drafts.DraftGuard;
+import io.seatkeeper.server.api.admin.drafts.PreviewLinkEndpoint;
+import io.seatkeeper.server.api.admin.drafts.PreviewTokens;
 import io.seatkeeper.server.api.admin.events.EventStatisticsEndpoint;
 import io.seatkeeper.server.api.admin.events.LiveEndpoints;
 import io.seatkeeper.server.api.admin.moves.CellMover;
@@ -24,7 +27,10 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteTable;
 import io.seatkeeper.server.exchange.TroubledRequests;
 import io.seatkeeper.server.listener.ConnectionLimits;
+import io.seatkeeper.server.listener.HttpsAddress;
+import io.seatkeeper.server.listener.HttpsPolicy;
 import io.seatkeeper.server.listener.Listeners;
+import io.seatkeeper.server.listener.MetricsPort;
 import io.seatkeeper.server.live.EncodedSeatMapCache;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.LiveFeedLimits;
@@ -39,8 +45,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +70,7 @@ final class HttpStack implements AutoCloseable {
   private final TlsPorts ports;
   private final Listeners listeners;
   private final AcmeHttpsPorts https;
+  private final MetricsPort metricsPort;
   private final ClusterEndpoints cluster;
   private final WarmUpEndpoints warmUp;
   private volatile @Nullable String pageCookie;
@@ -96,6 +105,9 @@ final class HttpStack implements AutoCloseable {
     ServerMetrics.register(feed.counters(), metricRegistry);
     List<Route> routes = new ArrayList<>(api.routes());
     routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
+    PreviewTokens previews = new PreviewTokens(keys, time);
+    routes.add(new PreviewLinkEndpoint(api.events(), previews).route());
+    DraftGuard drafts = new DraftGuard(api.events(), keys, previews, time);
     node.router().subscribe(_ -> metricRegistry.eventRates());
     node.router().subscribe(_ -> metricRegistry.doubleSaleDetector());
     routes.addAll(
@@ -109,7 +121,7 @@ final class HttpStack implements AutoCloseable {
                 drain::isDraining,
                 () -> feed.counters().watchers(),
                 time),
-            metricRegistry.commandRates(),
+            metricRegistry,
             config.telemetry().alertmanager(),
             drain.standaloneDrain(),
             time,
@@ -121,6 +133,7 @@ final class HttpStack implements AutoCloseable {
     this.page =
         new PageHandler(
             config.origins(),
+            drafts::pageAccess,
             api::pageKey,
             api::hasWaitingRoom,
             new ShopRedirectPasses(api.events(), keys, time),
@@ -131,7 +144,7 @@ final class HttpStack implements AutoCloseable {
             api::pageTheme);
     CellRouter router =
         new CellRouter(context.cells(), context.homes(), api.replicator(), cellPort, time);
-    routes.replaceAll(router::wrapRoute);
+    routes.replaceAll(route -> router.wrapRoute(drafts.wrapRoute(route)));
     this.pipeline =
         new RequestPipeline(
             new RouteTable(new OpenApiEndpoints(routes).allRoutes()),
@@ -152,12 +165,18 @@ final class HttpStack implements AutoCloseable {
             time,
             context.background()::recordRejection);
     this.ports = TlsPorts.open(config, metricRegistry);
+    AtomicReference<HttpsAddress> httpsAddress = new AtomicReference<>(ports.https());
     this.listeners =
         Listeners.open(
             Listeners.newVertx(),
             config.host(),
             config.port(),
-            pipeline,
+            new HttpsPolicy(
+                pipeline,
+                host -> Objects.requireNonNull(httpsAddress.get()).originFor(host),
+                limits.proxies(),
+                keys::isOperatorKey,
+                new ResponseWriter(config.origins())),
             ports.ports(),
             new ConnectionLimits(config.bounds(), limits.proxies()));
     this.https =
@@ -167,6 +186,10 @@ final class HttpStack implements AutoCloseable {
             config.node().dataDirectory(),
             metricRegistry,
             context.scheduler());
+    if (config.https() == null) {
+      httpsAddress.set(_ -> https.origin());
+    }
+    this.metricsPort = new MetricsPort(listeners, metricRegistry);
     cellPort.start(context.cells(), listeners);
   }
 
@@ -203,6 +226,10 @@ final class HttpStack implements AutoCloseable {
 
   CellMover cellMover() {
     return api.cellMover();
+  }
+
+  MetricsPort metricsPort() {
+    return metricsPort;
   }
 
   int port() {

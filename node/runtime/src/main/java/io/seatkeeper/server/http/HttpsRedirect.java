@@ -1,12 +1,13 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.server.exchange.OwnOrigin;
+import io.seatkeeper.server.listener.HttpsAddress;
 import io.seatkeeper.server.route.CacheHeaders;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
-import java.util.Set;
 
 /**
  * Redirects browsers that open a page over plain HTTP to HTTPS. Programs and proxied requests are
@@ -17,17 +18,11 @@ import java.util.Set;
  */
 record HttpsRedirect(int port, Handler<HttpServerRequest> pages)
     implements Handler<HttpServerRequest> {
-  private static final int USUAL_PORT = 443;
-
-  /** Browsers trust pages of their own machine without TLS. */
-  private static final Set<String> OWN_MACHINE = Set.of("localhost", "127.0.0.1", "[::1]", "::1");
-
   @Override
   public void handle(HttpServerRequest request) {
     HostAndPort authority = request.authority();
-    if (authority == null
-        || !isPlainPageRequest(request)
-        || OWN_MACHINE.contains(authority.host())) {
+    // Browsers trust pages of their own machine without TLS.
+    if (authority == null || !isPlainPageRequest(request) || OwnOrigin.isLocalhost(request)) {
       pages.handle(request);
       return;
     }
@@ -35,8 +30,7 @@ record HttpsRedirect(int port, Handler<HttpServerRequest> pages)
         .response()
         .setStatusCode(307)
         .putHeader(
-            HttpHeaders.LOCATION,
-            "https://" + authority.host() + (port == USUAL_PORT ? "" : ":" + port) + request.uri())
+            HttpHeaders.LOCATION, HttpsAddress.origin(authority.host(), port) + request.uri())
         .putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER)
         .end();
   }

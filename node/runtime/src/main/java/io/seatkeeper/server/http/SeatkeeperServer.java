@@ -20,6 +20,7 @@ import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.listener.MetricsPort;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.metrics.BackupMetrics;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -308,6 +309,10 @@ public final class SeatkeeperServer implements AutoCloseable {
   }
 
   /** A failure does not stop the node from selling. */
+  public MetricsPort metricsPort() {
+    return http.metricsPort();
+  }
+
   private void writeOperatorKey(String host, String key) {
     try {
       new OperatorKey(LocalUrl.of(host, port()), key).write(dataDirectory);

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFileException;
 import io.seatkeeper.replication.tls.TlsFiles;
+import io.seatkeeper.server.listener.HttpsAddress;
 import io.seatkeeper.server.listener.HttpsPort;
 import io.seatkeeper.server.listener.TlsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
@@ -13,7 +14,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The additional ports of a data node, with the certificates that they present. */
-record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implements AutoCloseable {
+record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates, HttpsAddress https)
+    implements AutoCloseable {
   /**
    * Reads the certificates, and goes on watching their files.
    *
@@ -32,14 +34,15 @@ record TlsPorts(List<TlsPort> ports, List<PeerCertificates> certificates) implem
     }
     HttpsSettings settings = config.https();
     if (settings == null) {
-      return new TlsPorts(ports, certificates);
+      return new TlsPorts(ports, certificates, HttpsAddress.NONE);
     }
     try {
       PeerCertificates shown = settings.loadCertificates();
       certificates.add(shown);
       ports.add(new HttpsPort(config.host(), settings.port(), shown));
       settings.registerExpiryMetric(shown, metricRegistry);
-      return new TlsPorts(ports, certificates);
+      return new TlsPorts(
+          ports, certificates, HttpsAddress.of(settings.port(), shown, config.node().time()));
     } catch (IOException e) {
       certificates.forEach(PeerCertificates::close);
       throw e;

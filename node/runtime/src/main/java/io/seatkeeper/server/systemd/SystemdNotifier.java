@@ -1,6 +1,8 @@
 package io.seatkeeper.server.systemd;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -98,6 +100,23 @@ public final class SystemdNotifier implements AutoCloseable {
     Thread running = thread;
     if (running != null) {
       running.interrupt();
+    }
+  }
+
+  /**
+   * Whether standard output goes to the journal. A child inherits the variable, even if its output
+   * is redirected.
+   */
+  public static boolean isOutputJournal(Map<String, String> environment) {
+    String stream = environment.get("JOURNAL_STREAM");
+    if (stream == null) {
+      return false;
+    }
+    try {
+      Map<String, Object> output = Files.readAttributes(Path.of("/proc/self/fd/1"), "unix:dev,ino");
+      return stream.equals(output.get("dev") + ":" + output.get("ino"));
+    } catch (IOException _) {
+      return true;
     }
   }
 }

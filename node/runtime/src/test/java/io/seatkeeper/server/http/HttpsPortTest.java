@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.replication.tls.PeerCertificates;
 import io.seatkeeper.replication.tls.TlsFiles;
+import io.seatkeeper.server.listener.HttpsAddress;
 import io.seatkeeper.testsupport.Until;
 import java.io.InputStream;
 import java.net.Socket;
@@ -20,6 +23,7 @@ import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
 import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -85,6 +89,19 @@ final class HttpsPortTest {
         .contains("seatkeeper_");
     assertThat(get("http://localhost:" + server.port() + "/metrics", "*/*").body())
         .contains("seatkeeper_");
+  }
+
+  @Test
+  void shouldKnowNoHttpsAddressOnceTheCertificateHasExpired() throws Exception {
+    try (PeerCertificates shown = PeerCertificates.ofServer(files.certificate(), files.key())) {
+      AdjustableTime time = new AdjustableTime();
+      HttpsAddress https = HttpsAddress.of(443, shown, time);
+      assertThat(https.originFor("tickets.example")).isEqualTo("https://tickets.example");
+
+      time.advance(Duration.ofMillis(shown.firstExpiry().toEpochMilli() - time.millis() + 1));
+
+      assertThat(https.originFor("tickets.example")).isNull();
+    }
   }
 
   @Test

@@ -8,6 +8,8 @@ import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.route.CacheHeaders;
+import io.seatkeeper.server.route.PageAudience;
+import io.seatkeeper.server.route.PageAudience.Access;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
 import io.seatkeeper.server.ticketing.page.files.PageResponses;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +96,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   private final PageDocument boxOfficeDocument =
       PageDocument.withImmutableFiles(liveReload, "office/admin.html", PageTextBundles.OFFICE);
   private final AllowedOrigins origins;
+  private final PageAudience audience;
   private final PageKeyLookup lookup;
   private final Predicate<String> hasWaitingRoom;
   private final ShopRedirectKeys shops;
@@ -110,6 +114,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
    */
   public PageHandler(
       AllowedOrigins origins,
+      PageAudience audience,
       PageKeyLookup lookup,
       Predicate<String> hasWaitingRoom,
       ShopRedirectKeys shops,
@@ -120,6 +125,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       Supplier<PageTheme> theme) {
     this.theme = theme;
     this.origins = origins;
+    this.audience = audience;
     this.lookup = lookup;
     this.hasWaitingRoom = hasWaitingRoom;
     this.shops = shops;
@@ -210,14 +216,22 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     } else if (path.equals(DOOR)) {
       sendDocument(request, checkInDocument, Map.of(), Map.of(), null);
     } else if (!event.isEmpty()) {
-      publicKeyOf(event.getFirst())
-          .onComplete(key -> sendEvent(request, event.getFirst(), key.result()));
+      withAccess(
+          request,
+          event.getFirst(),
+          access ->
+              publicKeyOf(event.getFirst(), access)
+                  .onComplete(key -> sendEvent(request, event.getFirst(), access, key.result())));
     } else if (!belowEvent.isEmpty() && belowEvent.getLast().equals("waiting-list")) {
       send(request, waitingListDocument, Map.of("event", belowEvent.getFirst()));
     } else if (!order.isEmpty()) {
-      publicKeyOf(order.getFirst())
-          .otherwise("")
-          .onSuccess(key -> sendOrder(request, order.getFirst(), order.getLast(), key));
+      withAccess(
+          request,
+          order.getFirst(),
+          access ->
+              publicKeyOf(order.getFirst(), access)
+                  .otherwise("")
+                  .onSuccess(key -> sendOrder(request, order.getFirst(), order.getLast(), key)));
     } else if (!ticket.isEmpty() && ticket.getLast().equals(RECEIPT)) {
       send(request, receiptDocument, Map.of("event", ticket.get(0), "order", ticket.get(1)));
     } else if (!ticket.isEmpty()) {
@@ -240,8 +254,21 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /** If the key is missing or cannot be read, a page sells nothing but shows everything else. */
-  private Future<String> publicKeyOf(String event) {
-    return Future.fromCompletionStage(lookup.publicKey(event), Vertx.currentContext());
+  private Future<String> publicKeyOf(String event, Access access) {
+    return access == Access.HIDDEN
+        ? Future.succeededFuture("")
+        : Future.fromCompletionStage(lookup.publicKey(event), Vertx.currentContext());
+  }
+
+  private void withAccess(HttpServerRequest request, String event, Consumer<Access> then) {
+    Future.fromCompletionStage(audience.accessOf(request, event), Vertx.currentContext())
+        .onComplete(
+            found -> {
+              if (found.failed() || found.result() == Access.PRIVATE) {
+                request.response().putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
+              }
+              then.accept(found.succeeded() ? found.result() : Access.HIDDEN);
+            });
   }
 
   /**
@@ -249,10 +276,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
    *
    * @param key null if it cannot be read
    */
-  private void sendEvent(HttpServerRequest request, String event, @Nullable String key) {
+  private void sendEvent(
+      HttpServerRequest request, String event, Access access, @Nullable String key) {
     String shop = shopParameter(request.query());
     if (shop != null) {
-      sendToShop(request, event, ShopPageUrl.of(shop));
+      sendToShop(request, event, access, ShopPageUrl.of(shop));
     } else if (key == null) {
       listings.withListing(event, show -> sendSeats(request, event, "", show));
     } else if (!key.isEmpty() && hasWaitingRoom.test(event)) {
@@ -265,10 +293,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   /**
    * Lets caches share a page that a crowd opens at once, among visitors who have the same browser
-   * language and have not chosen another.
+   * language and have not chosen another. A preview has already forbidden that.
    */
   private static void allowSharedCaching(HttpServerRequest request) {
-    if (!VisitorLanguage.isChosen(request)) {
+    if (!VisitorLanguage.isChosen(request)
+        && !request.response().headers().contains(HttpHeaders.CACHE_CONTROL)) {
       request
           .response()
           .putHeader(HttpHeaders.VARY, "accept-language, cookie")
@@ -338,8 +367,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   }
 
   /** Sends the queue in front of a shop's own page, or redirects there if the event has none. */
-  private void sendToShop(HttpServerRequest request, String event, ShopPageUrl shop) {
-    String key = shops.queueKey(event);
+  private void sendToShop(
+      HttpServerRequest request, String event, Access access, ShopPageUrl shop) {
+    String key = access == Access.HIDDEN ? "" : shops.queueKey(event);
     if (!shop.isAllowed(origins, request)) {
       request.response().setStatusCode(403);
       send(request, unlistedShopDocument, Map.of("shop", shop.text()));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.route.PageAudience;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -31,6 +32,7 @@ class LiveReloadFilesTest {
   private final PageHandler page =
       new PageHandler(
           AllowedOrigins.of(List.of()),
+          PageAudience.EVERYBODY,
           _ -> CompletableFuture.completedStage(""),
           _ -> false,
           new NoShops(),

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
+import io.seatkeeper.server.route.PageAudience;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class ServedPage implements AutoCloseable {
     PageHandler page =
         new PageHandler(
             AllowedOrigins.of(List.of("https://shop.example")),
+            PageAudience.EVERYBODY,
             event ->
                 event.equals("unread-show")
                     ? CompletableFuture.failedStage(new IllegalStateException("no leader"))

@@ -26,14 +26,17 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.metrics.CommandRates;
+import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,11 +46,15 @@ public final class ClusterEndpoints implements AutoCloseable {
   /** The report subject for a node's full view of the cluster. */
   public static final String CLUSTER_SUBJECT = "cluster";
 
+  /** The report with the metrics by which {@code admin upgrade} judges a node. */
+  public static final String REQUESTS_SUBJECT = "requests";
+
   private static final Logger LOG = LoggerFactory.getLogger(ClusterEndpoints.class);
   private static final long AWAIT_NANOS = Duration.ofSeconds(3).toNanos();
   private static final long POLL_MILLIS = 50;
 
   private final TimeSource time;
+  private final MetricRegistry metricRegistry;
   private final WarmUpEndpoints warmUp;
   private final NodeReporter reporter;
   private final @Nullable ClusterAdminClient clusterAdminClient;
@@ -65,12 +72,13 @@ public final class ClusterEndpoints implements AutoCloseable {
    */
   public ClusterEndpoints(
       NodeReporter reporter,
-      CommandRates rates,
+      MetricRegistry metricRegistry,
       @Nullable URI alertmanager,
       AtomicBoolean standaloneDraining,
       TimeSource time,
       Cells cells,
       WarmUpEndpoints warmUp) {
+    this.metricRegistry = metricRegistry;
     this.warmUp = warmUp;
     this.reporter = reporter;
     this.standaloneDraining = standaloneDraining;
@@ -79,7 +87,8 @@ public final class ClusterEndpoints implements AutoCloseable {
         reporter.node().cluster().map(ClusterParticipant::adminClient).orElse(null);
     this.state = new ClusterState(reporter, clusterAdminClient, time);
     this.overview = new CellOverview(cells, state, time);
-    this.clusterCommandRates = new ClusterCommandRates(rates, ownName(), clusterAdminClient);
+    this.clusterCommandRates =
+        new ClusterCommandRates(metricRegistry.commandRates(), ownName(), clusterAdminClient);
     this.alertmanager = new Alertmanager(alertmanager, time);
     if (clusterAdminClient != null) {
       clusterAdminClient.setReporter(this::reportForPeer);
@@ -99,11 +108,24 @@ public final class ClusterEndpoints implements AutoCloseable {
   private byte[] reportForPeer(String subject, int amount) {
     return switch (subject) {
       case CLUSTER_SUBJECT -> Json.type(Cluster.class).toJsonBytes(state.current());
+      case REQUESTS_SUBJECT -> requestMetrics();
       case WarmUpEndpoints.SUBJECT -> warmUp.localReport(amount);
       case ClusterState.SUBJECT -> state.localReport();
       case ClusterCommandRates.SUBJECT -> clusterCommandRates.localReport(amount);
       default -> throw new PeerRefusedException("This build does not report on " + subject + ".");
     };
+  }
+
+  private byte[] requestMetrics() {
+    return metricRegistry
+        .scrape()
+        .lines()
+        .filter(
+            line ->
+                line.startsWith("process_start_time_seconds")
+                    || line.startsWith("seatkeeper_http_requests_seconds_count"))
+        .collect(Collectors.joining("\n"))
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   public List<Route> routes() {

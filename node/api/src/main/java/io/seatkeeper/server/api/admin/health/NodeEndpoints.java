@@ -18,6 +18,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.listener.MetricsPort;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import io.seatkeeper.server.route.Content;
 import java.util.List;
@@ -26,8 +27,6 @@ import java.util.function.Consumer;
 
 /** Endpoints for a node's health and metrics. */
 public final class NodeEndpoints {
-  private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
-
   private final ShardRouter shards;
   private final MetricRegistry metricRegistry;
   private final NodeCondition condition;
@@ -148,6 +147,6 @@ public final class NodeEndpoints {
   }
 
   private ApiResponse scrapeMetrics(Exchange exchange) {
-    return ApiResponse.of(200, PROMETHEUS, metricRegistry.scrape().getBytes(UTF_8));
+    return ApiResponse.of(200, MetricsPort.CONTENT_TYPE, metricRegistry.scrape().getBytes(UTF_8));
   }
 }

@@ -104,6 +104,14 @@ public final class EventDirectory implements AutoCloseable {
     return scope.requireInScope(cache.getOrLoad(key));
   }
 
+  /** Gives a stranger the error of an unknown event if the key is a draft's; may block. */
+  public void rejectDraft(String key) {
+    EventMetadata event = cache.tryLoad(key);
+    if (event != null && event.isDraftNow()) {
+      throw Problems.eventUnknown(key).toException();
+    }
+  }
+
   /** The event is in another cell now, so the request must be routed again. */
   static final class DepartedException extends ProblemException {
     DepartedException(String group) {
@@ -351,6 +359,7 @@ public final class EventDirectory implements AutoCloseable {
             ? PagePublicApiKey.of(workspace.mode(), workspace.tokenSecret().toArray())
             : "",
         PagePublicApiKey.forQueuePage(workspace.mode(), workspace.tokenSecret().toArray()),
-        event.room() != null && event.room().settings().on());
+        event.room() != null && event.room().settings().on(),
+        event.sale().isUnannounced());
   }
 }

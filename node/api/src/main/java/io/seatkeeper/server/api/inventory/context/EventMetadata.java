@@ -22,6 +22,7 @@ import java.util.function.BiFunction;
  * @param pageKey the public key with which the built-in page sells it; empty for none
  * @param queueKey the public key with which the queue page admits visitors
  * @param hasWaitingRoom whether its waiting room is on, according to this node's replica
+ * @param draft whether it is hidden from strangers, according to the same
  */
 public record EventMetadata(
     Shard shard,
@@ -36,9 +37,23 @@ public record EventMetadata(
     LabelResolver labels,
     String pageKey,
     String queueKey,
-    boolean hasWaitingRoom) {
+    boolean hasWaitingRoom,
+    boolean draft) {
 
   EventMetadata withWaitingRoom(boolean on) {
+    return with(on, draft);
+  }
+
+  EventMetadata withDraft(boolean isDraft) {
+    return with(hasWaitingRoom, isDraft);
+  }
+
+  /** Confirms {@link #draft} in the state, so that no stale entry hides a sale; may block. */
+  public boolean isDraftNow() {
+    return draft && readOr(true, (_, event) -> event.sale().isUnannounced());
+  }
+
+  private EventMetadata with(boolean on, boolean isDraft) {
     return new EventMetadata(
         shard,
         number,
@@ -52,7 +67,8 @@ public record EventMetadata(
         labels,
         pageKey,
         queueKey,
-        on);
+        on,
+        isDraft);
   }
 
   /** Reads the event's current state under the shard's lock, or throws 404 if it is gone. */

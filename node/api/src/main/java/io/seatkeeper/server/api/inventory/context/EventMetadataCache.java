@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -119,18 +120,29 @@ final class EventMetadataCache implements AutoCloseable {
           byKey.remove(event.detail());
           Thread.ofVirtual().start(() -> tryLoad(event.detail()));
         } else if (event.fact() == EventFact.CHART_CHANGED) {
-          onChartChanged(shard, event.event());
+          // Commands built for the old chart stay valid, because objects keep their indexes.
+          reload(shard, event.event());
         } else if (event.fact() == EventFact.CREATED) {
           Thread.ofVirtual().start(() -> tryLoad(event.detail()));
         } else if (event.fact() == EventFact.ROOM_CHANGED) {
           onWaitingRoomChanged(shard, event);
+        } else if (event.fact() == EventFact.SALE_CHANGED) {
+          onSaleChanged(shard, event);
         }
       }
     }
   }
 
-  /** Commands built for the old chart stay valid, because objects keep their indexes. */
-  private void onChartChanged(Shard shard, int number) {
+  private void onSaleChanged(Shard shard, EventChanged change) {
+    if (change.detail().equals("CLOSED") || change.detail().equals("STOPPED")) {
+      // Drafts are closed and stopped too, so only the state can tell.
+      reload(shard, change.event());
+    } else {
+      update(shard, change, event -> event.withDraft(change.detail().equals("DRAFT")));
+    }
+  }
+
+  private void reload(Shard shard, int number) {
     invalidations.incrementAndGet();
     for (EventMetadata event : byKey.values()) {
       if (event.number() == number && event.shard().equals(shard)) {
@@ -140,16 +152,20 @@ final class EventMetadataCache implements AutoCloseable {
     }
   }
 
-  /** Counts as an invalidation, because a concurrent load may have read the old value. */
   private void onWaitingRoomChanged(Shard shard, EventChanged change) {
     if (change.detail().equals("ON") || change.detail().equals("OFF")) {
-      invalidations.incrementAndGet();
-      byKey.replaceAll(
-          (_, event) ->
-              event.number() == change.event() && event.shard().equals(shard)
-                  ? event.withWaitingRoom(change.detail().equals("ON"))
-                  : event);
+      update(shard, change, event -> event.withWaitingRoom(change.detail().equals("ON")));
     }
+  }
+
+  /** Counts as an invalidation, because a concurrent load may have read the old value. */
+  private void update(Shard shard, EventChanged change, UnaryOperator<EventMetadata> edit) {
+    invalidations.incrementAndGet();
+    byKey.replaceAll(
+        (_, event) ->
+            event.number() == change.event() && event.shard().equals(shard)
+                ? edit.apply(event)
+                : event);
   }
 
   @Nullable EventMetadata tryLoad(String key) {

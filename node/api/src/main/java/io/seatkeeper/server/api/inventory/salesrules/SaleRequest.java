@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.RequestedObjects;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import java.util.ArrayDeque;
@@ -146,14 +147,25 @@ public final class SaleRequest {
     List<EventMetadata> cached = new ArrayList<>(eventKeys.size());
     for (String eventKey : eventKeys) {
       EventMetadata event = directory.findCached(scope, eventKey);
-      if (event == null) {
-        return () ->
-            events =
-                eventKeys.stream().map(each -> directory.findForChange(scope, each, key)).toList();
+      if (event == null || (event.draft() && !isSecretKey())) {
+        return () -> events = eventKeys.stream().map(each -> loadEvent(scope, each)).toList();
       }
       cached.add(event);
     }
     events = cached;
     return null;
+  }
+
+  /** A body can name events too, which the guard on the path does not see. */
+  private EventMetadata loadEvent(WorkspaceScope scope, String eventKey) {
+    if (!isSecretKey()) {
+      support.events().rejectDraft(eventKey);
+    }
+    return support.events().findForChange(scope, eventKey, key);
+  }
+
+  private boolean isSecretKey() {
+    Credential credential = exchange.credentialOrNull();
+    return credential != null && credential.secret();
   }
 }

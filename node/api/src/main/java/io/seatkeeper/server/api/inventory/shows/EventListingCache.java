@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.InventoryCounts;
@@ -236,7 +235,7 @@ public final class EventListingCache implements EventListingSource {
         .read(
             view -> {
               EventView seen = view.event(event.number());
-              if (seen == null || seen.sale().state() == SaleState.DRAFT) {
+              if (seen == null || seen.sale().isUnannounced()) {
                 return null;
               }
               Prices prices = TierAvailability.of(seen, time.millis()).advertisedPrices(hidden);

@@ -18,6 +18,7 @@ class UnscopedLookupsTest {
   private static final List<String> PUBLIC =
       List.of(
           "Api",
+          "DraftGuard",
           "EventListingCache",
           "QueueStatusCache",
           "QueueSigningKeys",

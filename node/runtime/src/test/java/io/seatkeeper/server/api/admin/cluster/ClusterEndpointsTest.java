@@ -8,6 +8,7 @@ import io.seatkeeper.server.http.MovingNode;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.upgrade.RequestCounts;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -157,6 +158,16 @@ class ClusterEndpointsTest {
           .contains("node=n1", "node=n2")
           .contains("votes=true", "heard=true")
           .doesNotContain("=false");
+    }
+  }
+
+  @Test
+  void shouldReportItsRequestCountsToAnUpgrade() {
+    try (ClusterSetup operator = first.operator()) {
+      byte[] report =
+          operator.fetchReport(operator.hellos(), ClusterEndpoints.REQUESTS_SUBJECT).orElseThrow();
+
+      assertThat(RequestCounts.parse(new String(report, UTF_8)).startSeconds()).isPositive();
     }
   }
 

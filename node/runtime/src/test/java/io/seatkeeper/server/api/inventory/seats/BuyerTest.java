@@ -35,8 +35,8 @@ class BuyerTest {
     Response best = hold("draft", token, "\"bestAvailable\":{\"count\":2}", server.publicKey());
     Response organiser = hold("draft", token, "\"objects\":[\"Stalls-A-1\"]", server.secretKey());
 
-    assertThat(buyer.code()).isEqualTo("NOT_ON_SALE_YET");
-    assertThat(best.code()).isEqualTo("NOT_ON_SALE_YET");
+    assertThat(buyer.code()).isEqualTo("EVENT_UNKNOWN");
+    assertThat(best.code()).isEqualTo("EVENT_UNKNOWN");
     assertThat(organiser.status()).isEqualTo(201);
   }
 

@@ -1,0 +1,58 @@
+package io.seatkeeper.server.cli;
+
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.listener.MetricsPort;
+import io.vertx.core.net.HostAndPort;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The setting {@code metrics.address}: where a process serves its metrics without a key.
+ *
+ * @param configured null if the operator has named no address
+ * @param off whether the operator wants no such port
+ */
+public record MetricsAddress(@Nullable InetSocketAddress configured, boolean off) {
+  /** Sets the default. Unlike the setting, older builds ignore it, so a rollback still starts. */
+  static final String VARIABLE = "SEATKEEPER_METRICS_ADDRESS";
+
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsAddress.class);
+  private static final InetSocketAddress DEFAULT =
+      InetSocketAddress.createUnresolved(ServerConfig.HOST, 7301);
+
+  static MetricsAddress read(YamlSection metrics) {
+    String text = metrics.text("address", System.getenv().getOrDefault(VARIABLE, ""));
+    if (text.isEmpty() || text.equals("off")) {
+      return new MetricsAddress(null, !text.isEmpty());
+    }
+    HostAndPort parsed = HostAndPort.parseAuthority(text, 0);
+    if (parsed == null || parsed.host().isEmpty() || parsed.port() < 1) {
+      throw metrics.invalidSetting(
+          "address", "(or " + VARIABLE + ") must be host:port, such as 10.0.0.1:7301, or off");
+    }
+    return new MetricsAddress(
+        InetSocketAddress.createUnresolved(parsed.host(), parsed.port()), false);
+  }
+
+  /**
+   * Opens the port. Only the process on the default HTTP port has a default, so that several on one
+   * machine do not compete for it.
+   */
+  void open(MetricsPort port, int httpPort) {
+    InetSocketAddress address =
+        configured == null && !off && httpPort == ServerConfig.PORT ? DEFAULT : configured;
+    if (address == null) {
+      return;
+    }
+    try {
+      port.open(address);
+      LOG.info("Metrics are at http://{}:{}/metrics", address.getHostString(), address.getPort());
+    } catch (IOException e) {
+      // The sale goes on. A configured address was checked before the log was opened.
+      LOG.warn("There is no metrics port; set 'metrics.address'. {}", e.getMessage());
+    }
+  }
+}
