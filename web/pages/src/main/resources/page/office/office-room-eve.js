@@ -33,7 +33,11 @@ export class OfficeRoomEve extends OfficePart {
     return this.attempt(async () => {
       let cached = false;
       for (let look = 0; look < LOOKS; look++) {
-        const { headers } = await fetch(eventPath(this.event, 'line'), { cache: 'no-store', credentials: 'omit' });
+        const { headers, status } = await fetch(eventPath(this.event, 'line'), { cache: 'no-store', credentials: 'omit' });
+        if (status === 404) {
+          this.cache = text('room.cacheDraft');
+          return;
+        }
         cached ||= headers.has('age') || ['x-cache', 'cf-cache-status', 'x-cache-status'].some((name) => /hit/i.test(headers.get(name) ?? ''));
       }
       this.cache = cached ? text('room.cacheAnswers', { host: location.host }) : text('room.noCache', { host: location.host });

@@ -9,6 +9,7 @@ import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Chromium;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,6 +113,10 @@ final class ArenaFixture implements AutoCloseable {
 
   String url(String path) {
     return server.url(path);
+  }
+
+  String previewLink(String event) {
+    return new JsonObject(server.get("/v1/events/" + event + "/preview-link")).getString("url");
   }
 
   /** Somebody with a browser, on no page yet. */

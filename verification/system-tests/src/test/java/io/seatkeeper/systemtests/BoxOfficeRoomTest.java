@@ -210,6 +210,7 @@ class BoxOfficeRoomTest {
   void shouldMakeCodesAndTestTheCacheOnTheDayBefore() throws IOException {
     show = show.later();
     server.put(show.path("/waiting-room"), "{'on':true}");
+    server.put(show.path("/sale/schedule"), "{'onSaleAt':'2099-07-01T10:00:00Z'}");
     try (BoxOfficeClerk clerk = clerk(Look.PHONE)) {
       clerk.go("event/" + show.key() + "/room");
       clerk.click("#by-code");

@@ -95,7 +95,7 @@ class PurchasePicturesTest {
         "{'onSaleAt':'%s','timeZone':'Europe/Zurich','presales':[{'channel':'','code':'SESAME',"
             + "'from':'%s','until':'%s'}]}";
     try (PageVisitor visitor = house.visitor(Look.DARK)) {
-      visitor.open(house.url("/e/premiere"));
+      visitor.open(house.previewLink("premiere"));
       ArenaFixture.show(visitor, "page-draft");
       put("schedule", schedule.formatted(at(now, 90_000), at(now, 3_600), at(now, 7_200)));
       visitor.find("#doors").waitFor();

@@ -47,6 +47,7 @@ class WaitingPicturesTest {
   void shouldShowTheTimeBeforeTheDoors() {
     Show show = pages.draft();
     show.put("/waiting-room", "{'on':true,'opensBeforeMillis':3600000,'drawBeforeMillis':200}");
+    show.put("/sale/schedule", "{'onSaleAt':'" + Instant.now().plusSeconds(7200) + "'}");
     try (PageVisitor desktop = join(show, Look.DARK);
         PageVisitor phone = join(show, PHONE)) {
       phone.awaitText("The queue is not open yet");

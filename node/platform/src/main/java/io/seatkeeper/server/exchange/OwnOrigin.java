@@ -1,7 +1,10 @@
 package io.seatkeeper.server.exchange;
 
+import io.seatkeeper.server.network.CidrRange;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
+import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Set;
 
@@ -16,6 +19,16 @@ public final class OwnOrigin {
     HostAndPort authority = request.authority();
     String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
     return LOCALHOST.contains(host) || host.endsWith(".localhost");
+  }
+
+  /** Whether the request's connection begins at a loopback address. */
+  public static boolean isFromLoopback(HttpServerRequest request) {
+    SocketAddress peer = request.remoteAddress();
+    InetAddress address =
+        peer == null || peer.hostAddress() == null
+            ? null
+            : CidrRange.parseAddress(peer.hostAddress());
+    return address != null && address.isLoopbackAddress();
   }
 
   /** The origin that a request was sent to; empty when it does not say. */

@@ -91,17 +91,11 @@ public final class TrustedProxies {
     return client != null && trusts(client.address()) ? Peer.PROXY : Peer.STRANGER;
   }
 
-  public static boolean isLoopback(@Nullable SocketAddress address) {
-    ClientConnection peer =
-        address == null || address.hostAddress() == null ? null : parseHop(address.hostAddress());
-    return peer != null && peer.address().isLoopbackAddress();
-  }
-
   /** Whether a request comes from a program on this machine, with no sign of a proxy. */
   boolean isDirectFromThisMachine(HttpServerRequest request) {
     String host = request.authority() == null ? "" : request.authority().host();
     InetAddress addressed = CidrRange.parseAddress(host);
-    return isLoopback(request.remoteAddress())
+    return OwnOrigin.isFromLoopback(request)
         && peer(request.connection()) == Peer.STRANGER
         && (OwnOrigin.isLocalhost(request) || (addressed != null && addressed.isLoopbackAddress()))
         && Stream.concat(PROXY_HEADERS.stream(), Stream.of("x-forwarded-proto", "x-real-ip"))

@@ -82,7 +82,7 @@ public record HttpsPolicy(
   }
 
   private boolean isTrusted(HttpServerRequest request) {
-    if (TrustedProxies.isLoopback(request.remoteAddress())
+    if (OwnOrigin.isFromLoopback(request)
         || proxies.peer(request.connection()) != TrustedProxies.Peer.STRANGER) {
       return true;
     }

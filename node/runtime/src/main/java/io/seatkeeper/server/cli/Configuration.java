@@ -15,6 +15,7 @@ import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.gateway.GatewayConfig;
 import io.seatkeeper.server.http.HttpsSettings;
+import io.seatkeeper.server.http.MetricsAddress;
 import io.seatkeeper.server.http.RetryMemory;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.mail.MailSettings;
@@ -130,7 +131,7 @@ public record Configuration(
     LogFormat format = TelemetrySettings.readLogFormat(logs);
     YamlSection metrics = root.section("metrics");
     Telemetry telemetry = TelemetrySettings.read(root, metrics, logs, traces);
-    MetricsAddress metricsAddress = MetricsAddress.read(metrics);
+    MetricsAddress metricsAddress = TelemetrySettings.readMetricsAddress(metrics);
     metrics.rejectUnknownKeys();
     logs.rejectUnknownKeys();
     traces.rejectUnknownKeys();

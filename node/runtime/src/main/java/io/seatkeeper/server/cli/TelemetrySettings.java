@@ -1,5 +1,6 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.server.http.MetricsAddress;
 import io.seatkeeper.server.telemetry.LogFormat;
 import io.seatkeeper.server.telemetry.Telemetry;
 import io.seatkeeper.server.telemetry.TraceSettings;
@@ -38,6 +39,15 @@ final class TelemetrySettings {
     long slow = logs.number("slow-request-millis", Telemetry.SLOW_REQUEST_MILLIS, 0, 3_600_000);
     return new Telemetry(
         ClusterSettings.nodeName(root), metered, slow, readTraces(traces), alertmanager);
+  }
+
+  static MetricsAddress readMetricsAddress(YamlSection metrics) {
+    try {
+      return MetricsAddress.parse(
+          metrics.text("address", System.getenv().getOrDefault(MetricsAddress.VARIABLE, "")));
+    } catch (IllegalArgumentException e) {
+      throw metrics.invalidSetting("address", String.valueOf(e.getMessage()));
+    }
   }
 
   private static @Nullable TraceSettings readTraces(YamlSection traces) {

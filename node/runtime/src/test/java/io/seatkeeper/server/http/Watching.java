@@ -21,7 +21,10 @@ public final class Watching implements AutoCloseable {
 
   public Watching(TestServer server, String event) throws IOException, InterruptedException {
     URI feed = URI.create("http://localhost:" + server.port() + "/v1/events/" + event + "/changes");
-    HttpRequest request = HttpRequest.newBuilder(feed).build();
+    HttpRequest request =
+        HttpRequest.newBuilder(feed)
+            .header("authorization", "Bearer " + server.secretKey())
+            .build();
     lines =
         new BufferedReader(
             new InputStreamReader(

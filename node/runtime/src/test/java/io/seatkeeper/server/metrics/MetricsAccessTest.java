@@ -3,9 +3,9 @@ package io.seatkeeper.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.server.http.MetricsAddress;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.testsupport.Started;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -49,7 +49,7 @@ final class MetricsAccessTest {
   void shouldServeOnlyMetricsOnTheirOwnPort() throws Exception {
     goLive();
     int port = FreePort.any();
-    server.server().metricsPort().open(new InetSocketAddress("127.0.0.1", port));
+    MetricsAddress.parse("127.0.0.1:" + port).open(server.server().metricsPort(), server.port());
 
     assertThat(get(port, "/metrics").body()).contains("seatkeeper_");
     assertThat(get(port, "/v1/currencies").statusCode()).isEqualTo(404);

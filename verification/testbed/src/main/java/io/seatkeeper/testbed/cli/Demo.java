@@ -132,6 +132,10 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
             options.boxOffice());
     try (MultiEventLoadRun sale =
         MultiEventLoadRun.open(saleOptions, events, event -> urlsFor(event, urls))) {
+      if (!options.waitingRoom()) {
+        // Before the link is printed, because nobody can see a draft.
+        scheduleSale(events.getFirst());
+      }
       int fansEach = options.fans() / events.size();
       for (String event : events) {
         URI page = urlsFor(event, List.of(front)).getFirst();
@@ -141,8 +145,6 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
           "The box office: " + front + "/admin (the secret key is in " + keysFile + ")");
       if (options.waitingRoom()) {
         display.println(DemoWaitingRoom.invitationText(options.fans(), urls.size()));
-      } else {
-        scheduleSale(events.getFirst());
       }
       if (options.boxOffice()) {
         // During the countdown, where it delays nothing. One node sees all its own writes.

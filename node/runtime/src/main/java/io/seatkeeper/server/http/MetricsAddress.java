@@ -1,6 +1,5 @@
-package io.seatkeeper.server.cli;
+package io.seatkeeper.server.http;
 
-import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.listener.MetricsPort;
 import io.vertx.core.net.HostAndPort;
 import java.io.IOException;
@@ -17,21 +16,25 @@ import org.slf4j.LoggerFactory;
  */
 public record MetricsAddress(@Nullable InetSocketAddress configured, boolean off) {
   /** Sets the default. Unlike the setting, older builds ignore it, so a rollback still starts. */
-  static final String VARIABLE = "SEATKEEPER_METRICS_ADDRESS";
+  public static final String VARIABLE = "SEATKEEPER_METRICS_ADDRESS";
 
   private static final Logger LOG = LoggerFactory.getLogger(MetricsAddress.class);
   private static final InetSocketAddress DEFAULT =
       InetSocketAddress.createUnresolved(ServerConfig.HOST, 7301);
 
-  static MetricsAddress read(YamlSection metrics) {
-    String text = metrics.text("address", System.getenv().getOrDefault(VARIABLE, ""));
+  /**
+   * Parses the setting, which is empty by default.
+   *
+   * @throws IllegalArgumentException with a message for the operator
+   */
+  public static MetricsAddress parse(String text) {
     if (text.isEmpty() || text.equals("off")) {
       return new MetricsAddress(null, !text.isEmpty());
     }
     HostAndPort parsed = HostAndPort.parseAuthority(text, 0);
     if (parsed == null || parsed.host().isEmpty() || parsed.port() < 1) {
-      throw metrics.invalidSetting(
-          "address", "(or " + VARIABLE + ") must be host:port, such as 10.0.0.1:7301, or off");
+      throw new IllegalArgumentException(
+          "(or " + VARIABLE + ") must be host:port, such as 10.0.0.1:7301, or off");
     }
     return new MetricsAddress(
         InetSocketAddress.createUnresolved(parsed.host(), parsed.port()), false);
@@ -41,7 +44,7 @@ public record MetricsAddress(@Nullable InetSocketAddress configured, boolean off
    * Opens the port. Only the process on the default HTTP port has a default, so that several on one
    * machine do not compete for it.
    */
-  void open(MetricsPort port, int httpPort) {
+  public void open(MetricsPort port, int httpPort) {
     InetSocketAddress address =
         configured == null && !off && httpPort == ServerConfig.PORT ? DEFAULT : configured;
     if (address == null) {
