@@ -122,6 +122,7 @@ class NomadJobTest {
     NomadJob.parse(text(file))
         .group()
         .path("service")
+        .path(0)
         .path("check")
         .forEach(check -> paths.add(check.path("path").asText()));
 
