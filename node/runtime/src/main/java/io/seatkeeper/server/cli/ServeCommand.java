@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
@@ -266,9 +267,10 @@ public final class ServeCommand implements Callable<Integer> {
    * shipped logs, so it gets only test keys, which scripts read there. The journal gets none.
    */
   private static @Nullable Path keysFileFor(WorkspaceKeys keys, Configuration configuration) {
-    Console console = System.console();
+    boolean isTerminal =
+        Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
     boolean mayPrint =
-        (console != null && console.isTerminal())
+        isTerminal
             || (keys.mode() == Mode.TEST && !SystemdNotifier.isOutputJournal(System.getenv()));
     return configuration.keysFile() != null || mayPrint
         ? configuration.keysFile()
