@@ -308,6 +308,16 @@ public final class ApiKeyCache {
     }
   }
 
+  /** False too while this node has not read any workspace. */
+  public boolean hasOnlyTestMode() {
+    return hasMode(Mode.TEST) && !hasMode(Mode.LIVE);
+  }
+
+  /** Whether a key is this node's operator key. */
+  public boolean isOperatorKey(String key) {
+    return operatorKeyHash != null && sameHash(operatorKeyHash, WorkspaceKeys.hash(key));
+  }
+
   public boolean hasMode(Mode mode) {
     return ring.byHash.values().stream().anyMatch(credential -> credential.mode() == mode);
   }

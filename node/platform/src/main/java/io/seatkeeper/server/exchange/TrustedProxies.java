@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +89,17 @@ public final class TrustedProxies {
             ? null
             : parseHop(connected.hostAddress());
     return client != null && trusts(client.address()) ? Peer.PROXY : Peer.STRANGER;
+  }
+
+  /** Whether a request comes from a program on this machine, with no sign of a proxy. */
+  boolean isDirectFromThisMachine(HttpServerRequest request) {
+    String host = request.authority() == null ? "" : request.authority().host();
+    InetAddress addressed = CidrRange.parseAddress(host);
+    return OwnOrigin.isFromLoopback(request)
+        && peer(request.connection()) == Peer.STRANGER
+        && (OwnOrigin.isLocalhost(request) || (addressed != null && addressed.isLoopbackAddress()))
+        && Stream.concat(PROXY_HEADERS.stream(), Stream.of("x-forwarded-proto", "x-real-ip"))
+            .noneMatch(request.headers()::contains);
   }
 
   /** The address a request comes from; null when its connection has none. */
