@@ -163,7 +163,10 @@ public enum VersionedFeature {
   ORDER_SOURCES(29),
 
   /** A restore books standing places in the channels that sold them. */
-  RESTORED_ALLOCATIONS(30);
+  RESTORED_ALLOCATIONS(30),
+
+  /** An order's personal data is reviewed before it expires, and includes the order's metadata. */
+  RETENTION_REVIEW(31);
 
   private final int since;
 

@@ -10,6 +10,7 @@ import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFac
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -106,6 +107,26 @@ public final class BackupDecryption {
       copyTree(cluster.path(), target.resolve(String.valueOf(cluster.path().getFileName())), 1);
     }
     if (firstFailure != null && (clusters.isEmpty() || !decryptedAny)) {
+      throw firstFailure;
+    }
+  }
+
+  /** The same, but of a continuous backup only the personal data. */
+  public void copyPersonalData(Path backup, Path target) throws IOException {
+    List<ClusterBackupFolder> clusters = ClusterBackupFolder.listIn(backup);
+    if (clusters.isEmpty()) {
+      copyDecrypted(backup, target);
+    }
+    for (ClusterBackupFolder cluster : clusters) {
+      Path copy = target.resolve(String.valueOf(cluster.path().getFileName()));
+      for (Path node : cluster.nodeFolders()) {
+        Path people = node.resolve(NodeIdentity.PEOPLE);
+        if (Files.isDirectory(people)) {
+          copyTree(people, copy.resolve(cluster.path().relativize(people).toString()), 1);
+        }
+      }
+    }
+    if (firstFailure != null && !decryptedAny) {
       throw firstFailure;
     }
   }

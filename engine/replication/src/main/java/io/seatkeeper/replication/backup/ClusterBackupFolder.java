@@ -45,6 +45,10 @@ record ClusterBackupFolder(Path path, String cluster, long incarnation, int shar
     return found;
   }
 
+  static boolean isName(String name) {
+    return NAME.matcher(name).matches();
+  }
+
   List<Path> nodeFolders() throws IOException {
     return listSubfolders(path);
   }

@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,12 +31,15 @@ public final class ContinuousBackup implements AutoCloseable {
   private static final Logger LOGGER = LoggerFactory.getLogger(ContinuousBackup.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final long CLEANUP_NANOS = Duration.ofHours(1).toNanos();
+  private static final long REPLACED_NANOS = Duration.ofSeconds(30).toNanos();
   private static final long NOTED_MILLIS = Duration.ofHours(1).toMillis();
 
   private final Node node;
   private final BackupSettings settings;
   private final String name;
   private final ClusterBackupFolder clusterBackupFolder;
+  private final StaleBackupCleaner cleaner;
+  private final BooleanSupplier released;
   private final TimeSource time;
   private final ScheduledTask task;
   private final Thread lastRound;
@@ -42,14 +47,19 @@ public final class ContinuousBackup implements AutoCloseable {
   private volatile String lastError = "";
   private int generation;
   private long cleanedNanos;
+  private long replacedNanos;
 
-  private ContinuousBackup(Node node, BackupSettings settings, String name) {
+  private ContinuousBackup(
+      Node node, BackupSettings settings, String name, BooleanSupplier released) {
     this.node = node;
     this.settings = settings;
     this.name = name;
     this.time = node.scheduler().time();
     this.cleanedNanos = time.nanos() - CLEANUP_NANOS;
     this.clusterBackupFolder = ClusterBackupFolder.of(settings.folder(), node.identity());
+    this.replacedNanos = time.nanos() - REPLACED_NANOS;
+    this.cleaner = new StaleBackupCleaner(clusterBackupFolder, settings.keepMillis());
+    this.released = released;
     // The personal data log is not held back, because it has to forget.
     node.router()
         .onEveryShard(
@@ -68,7 +78,17 @@ public final class ContinuousBackup implements AutoCloseable {
    * @param name the node's name, used in the name of its folder
    */
   public static ContinuousBackup start(Node node, BackupSettings settings, String name) {
-    ContinuousBackup backup = new ContinuousBackup(node, settings, name);
+    return start(node, settings, name, () -> true);
+  }
+
+  /**
+   * The same for a cluster that may be in quarantine.
+   *
+   * @param released whether it is not, and so may delete the backups of the cluster it came from
+   */
+  public static ContinuousBackup start(
+      Node node, BackupSettings settings, String name, BooleanSupplier released) {
+    ContinuousBackup backup = new ContinuousBackup(node, settings, name, released);
     backup.task.startNow();
     return backup;
   }
@@ -189,8 +209,29 @@ public final class ContinuousBackup implements AutoCloseable {
     }
     if (time.nanos() - cleanedNanos >= CLEANUP_NANOS) {
       cleanedNanos = time.nanos();
-      new StaleBackupCleaner(clusterBackupFolder, settings.keepMillis())
-          .deleteStale(ownFolder(generation));
+      cleaner.deleteStale(ownFolder(generation));
+    }
+    if (time.nanos() - replacedNanos >= REPLACED_NANOS) {
+      deleteReplacedClusters();
+    }
+  }
+
+  /** A failure here does not make this cluster's backup fail. */
+  private void deleteReplacedClusters() {
+    UUID replaces = node.identity().replaces();
+    if (replaces == null) {
+      return;
+    }
+    boolean current =
+        time.millis() - copiedWallMillis() < NOTED_MILLIS + settings.everyMillis()
+            && node.logs().stream().allMatch(log -> log.isPending() || log.hasLog());
+    replacedNanos = time.nanos();
+    try {
+      cleaner.deleteReplaced(
+          ownFolder(generation), replaces, current && released.getAsBoolean(), time.millis());
+    } catch (IOException e) {
+      LOGGER.warn("Could not delete the backups of earlier clusters; will retry: {}", e.toString());
+      replacedNanos += CLEANUP_NANOS;
     }
   }
 

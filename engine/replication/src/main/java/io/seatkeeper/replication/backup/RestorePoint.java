@@ -41,6 +41,28 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     return !ClusterBackupFolder.listIn(folder).isEmpty();
   }
 
+  /** The folders of the clusters in a continuous backup. */
+  public static List<Path> clusterFolders(Path folder) throws IOException {
+    return ClusterBackupFolder.listIn(folder).stream().map(ClusterBackupFolder::path).toList();
+  }
+
+  /** The latest personal data of each cluster in a continuous backup. Reads no other log. */
+  public static List<PersonalDataView> latestPersonalData(Path folder)
+      throws IOException, InterruptedException {
+    List<PersonalDataView> views = new ArrayList<>();
+    for (ClusterBackupFolder cluster : ClusterBackupFolder.listIn(folder)) {
+      ClusterLogBackup log = new ClusterLogBackup(cluster, NodeIdentity.PEOPLE);
+      BackedUpLog copy = log.copyToEndSince(Long.MAX_VALUE);
+      if (copy != null) {
+        views.add(
+            (PersonalDataView) copy.stateAt(PersonalDataState.FACTORY, Long.MAX_VALUE, _ -> {}));
+      } else if (log.isCutShort()) {
+        throw new StorageException(log.damage().getFirst());
+      }
+    }
+    return views;
+  }
+
   /**
    * Finds a restore point.
    *

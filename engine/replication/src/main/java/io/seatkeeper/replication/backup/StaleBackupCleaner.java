@@ -4,20 +4,50 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the backups of nodes that no longer back up, which nothing else would delete. Personal
- * data is deleted first, as it is restored from the newest backup only.
+ * Deletes the backups that nothing else would delete: those of nodes that no longer back up, and
+ * those of the clusters that this one has replaced. Used by one thread.
  */
-record StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
+final class StaleBackupCleaner {
+  private static final Logger LOGGER = LoggerFactory.getLogger(StaleBackupCleaner.class);
   private static final long GONE_MILLIS = Duration.ofDays(1).toMillis();
 
+  /** In a restored cluster's node folders: its first time, then the clusters that it came from. */
+  private static final String LINEAGE = "replaces";
+
+  /** Ends the name of a folder that is being deleted, which no restore may take for a backup. */
+  private static final String EXPIRED = ".expired";
+
+  private final ClusterBackupFolder cluster;
+  private final long keepMillis;
+  private Map<Path, Long> lastSeenWrites = Map.of();
+
+  private record Lineage(long sinceMillis, Set<String> ancestors) {}
+
+  StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
+    this.cluster = cluster;
+    this.keepMillis = keepMillis;
+  }
+
   /**
-   * Checks the folders of all of the cluster's nodes.
+   * Checks the folders of all of the cluster's nodes. Personal data is deleted first, as it is
+   * restored from the newest backup only.
    *
    * @param own the one that is being written
    */
@@ -39,5 +69,111 @@ record StaleBackupCleaner(ClusterBackupFolder cluster, long keepMillis) {
     List<Path> files =
         cluster.logFolder(node, DataDirectory.MAIN).entryFiles().values().stream().toList();
     return files.isEmpty() ? node : files.getLast();
+  }
+
+  /**
+   * Deletes the folders of the clusters that this one was restored from, and of abandoned restores
+   * of those, once its own backup has taken their place.
+   *
+   * @param own the node folder that is being written
+   * @param ready false while the own backup is behind, or this cluster may be a mere copy
+   */
+  void deleteReplaced(Path own, UUID replaces, boolean ready, long nowMillis) throws IOException {
+    Path root = Objects.requireNonNull(cluster.path().getParent());
+    List<ClusterBackupFolder> others =
+        ClusterBackupFolder.listIn(root).stream()
+            .filter(
+                other ->
+                    !other.cluster().equals(cluster.cluster())
+                        && !other.path().equals(root.toAbsolutePath().normalize()))
+            .toList();
+    Lineage lineage = recordLineage(own, replaces, others);
+    if (lineage == null || nowMillis - lineage.sinceMillis <= keepMillis) {
+      return;
+    }
+    Map<Path, Long> writes = new HashMap<>();
+    for (ClusterBackupFolder other : others) {
+      long written = lastWriteMillis(other);
+      writes.put(other.path(), written);
+      // Clocks may be wrong, so the folder must also be seen to stand still.
+      if (ready
+          && Objects.equals(lastSeenWrites.get(other.path()), written)
+          && nowMillis - written > keepMillis
+          && isReplaced(other, written, lineage)) {
+        DurableFiles.rename(
+            other.path(), other.path().resolveSibling(other.path().getFileName() + EXPIRED));
+        LOGGER.info("Deleting {}, the expired backup of an earlier cluster", other.path());
+      }
+    }
+    lastSeenWrites = writes;
+    for (Path folder : DurableFiles.list(root)) {
+      String name = String.valueOf(folder.getFileName());
+      if (name.endsWith(EXPIRED)
+          && ClusterBackupFolder.isName(name.substring(0, name.length() - EXPIRED.length()))) {
+        DurableFiles.deleteTree(folder);
+      }
+    }
+  }
+
+  /** A relative that went on beside this cluster is another installation. */
+  private static boolean isReplaced(ClusterBackupFolder other, long writtenMillis, Lineage own)
+      throws IOException {
+    if (own.ancestors.contains(other.cluster())) {
+      // Its last nodes may have been stopped only after the restore.
+      return writtenMillis <= own.sinceMillis + GONE_MILLIS;
+    }
+    Lineage its = readLineage(other);
+    return its != null
+        && writtenMillis <= own.sinceMillis
+        && !Collections.disjoint(its.ancestors, own.ancestors);
+  }
+
+  /** Each node's folder has it, because any may be deleted. Null while nothing is backed up. */
+  private @Nullable Lineage recordLineage(Path own, UUID replaces, List<ClusterBackupFolder> others)
+      throws IOException {
+    Lineage lineage = readLineage(cluster);
+    if (lineage == null) {
+      List<LogBackupFolder.State> states = cluster.logFolder(own, DataDirectory.MAIN).states();
+      if (states.isEmpty()) {
+        return null;
+      }
+      Set<String> ancestors = new TreeSet<>(Set.of(replaces.toString()));
+      for (ClusterBackupFolder other : others) {
+        Lineage its = other.cluster().equals(replaces.toString()) ? readLineage(other) : null;
+        ancestors.addAll(its == null ? Set.of() : its.ancestors);
+      }
+      lineage = new Lineage(states.getFirst().wallMillis(), ancestors);
+    }
+    if (!Files.exists(own.resolve(LINEAGE))) {
+      String text = lineage.sinceMillis + "\n" + String.join("\n", lineage.ancestors) + "\n";
+      DurableFiles.replace(own.resolve(LINEAGE), text.getBytes(StandardCharsets.UTF_8));
+    }
+    return lineage;
+  }
+
+  private static @Nullable Lineage readLineage(ClusterBackupFolder folder) throws IOException {
+    for (Path node : folder.nodeFolders()) {
+      if (Files.isReadable(node.resolve(LINEAGE))) {
+        List<String> lines = Files.readAllLines(node.resolve(LINEAGE), StandardCharsets.ISO_8859_1);
+        if (lines.size() > 1 && lines.getFirst().matches("\\d{13}")) {
+          return new Lineage(
+              Long.parseLong(lines.getFirst()), new TreeSet<>(lines.subList(1, lines.size())));
+        }
+      }
+    }
+    return null;
+  }
+
+  /** Returns {@link Long#MAX_VALUE} if the folder cannot be read, as that of another user. */
+  private long lastWriteMillis(ClusterBackupFolder folder) {
+    try {
+      long last = 0;
+      for (Path node : folder.nodeFolders()) {
+        last = Math.max(last, Files.getLastModifiedTime(newestFile(node)).toMillis());
+      }
+      return last == 0 ? Long.MAX_VALUE : last;
+    } catch (IOException _) {
+      return Long.MAX_VALUE;
+    }
   }
 }

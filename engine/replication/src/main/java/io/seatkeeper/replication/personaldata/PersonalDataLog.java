@@ -1,7 +1,9 @@
 package io.seatkeeper.replication.personaldata;
 
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.CancellationCheck;
 import io.seatkeeper.replication.CommandTrace;
 import io.seatkeeper.replication.NodeHealth;
@@ -139,6 +141,11 @@ public final class PersonalDataLog implements AutoCloseable {
     return replica.shard().await(reply.token(), bound);
   }
 
+  /** Waits until {@link #read} reflects every change that any node has confirmed. */
+  public CompletableFuture<?> awaitLatest(Duration bound) {
+    return replica.shard().awaitLatest(bound);
+  }
+
   private static ShardUnavailableException notOpenError() {
     return new ShardUnavailableException(
         "This node does not serve personal data yet; nothing was executed. Try again in a few"
@@ -174,6 +181,7 @@ public final class PersonalDataLog implements AutoCloseable {
       return;
     }
     if (replica.shard().status().leader()) {
+      followFeatureVersion();
       padLogIfDue();
       updateLimits();
     }
@@ -205,6 +213,15 @@ public final class PersonalDataLog implements AutoCloseable {
       steps++;
       replica.requestSnapshot();
       replica.shard().submit(Request.unkeyed(new Tick())).get();
+    }
+  }
+
+  /** Operators switch only the sales logs. */
+  private void followFeatureVersion() throws InterruptedException, ExecutionException {
+    VersionedFeature review = VersionedFeature.RETENTION_REVIEW;
+    if (!replica.shard().readState(view -> PersonalDataView.of(view).isReviewing())
+        && sizing.cellSupports(review)) {
+      replica.shard().submit(Request.unkeyed(new SwitchBehaviour(review.sinceVersion()))).get();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.personaldata;
 
 import io.seatkeeper.core.command.Bytes;
+import java.util.Set;
 
 /**
  * A stored record about a person.
@@ -12,6 +13,12 @@ import io.seatkeeper.core.command.Bytes;
  */
 public record PersonalDataRecord(
     String workspace, String kind, String key, long revision, long endsWallMillis, Bytes bytes) {
+
+  /**
+   * The kinds that outlast their end until the application erases them, because that depends on an
+   * order (ADR 0081). Replaying old logs depends on this set.
+   */
+  public static final Set<String> REVIEWED_KINDS = Set.of("order", "recipient", "metadata");
 
   /** A record's identifier, ordered by workspace, kind and key. */
   public record Name(String workspace, String kind, String key) implements Comparable<Name> {
@@ -25,6 +32,11 @@ public record PersonalDataRecord(
 
   public Name name() {
     return new Name(workspace, kind, key);
+  }
+
+  /** The change that gives it another end, unless it has changed since it was read. */
+  public PersonalDataChange retainUntil(long otherEndWallMillis) {
+    return new PersonalDataChange(workspace, kind, key, revision, otherEndWallMillis, bytes);
   }
 
   /** The record's part of the state hash. */

@@ -48,9 +48,14 @@ public final class PersonalDataSizing {
     return profile == null ? UNKNOWN : profile.heapBytes();
   }
 
+  /** Whether every node of the cell has a feature. */
+  boolean cellSupports(VersionedFeature feature) {
+    return feature.isEnabledAt(featureVersion.getAsInt());
+  }
+
   /** Empty while the limits must stay: a node whose heap is unknown might be the smallest. */
   Optional<PersonalDataLimits> targetLimits() {
-    if (!VersionedFeature.PERSONAL_DATA_LIMITS.isEnabledAt(featureVersion.getAsInt())) {
+    if (!cellSupports(VersionedFeature.PERSONAL_DATA_LIMITS)) {
       return Optional.empty();
     }
     long smallest = heaps.get().min().orElse(UNKNOWN);

@@ -106,7 +106,7 @@ public final class PersonalDataState implements ReplicatedState {
     progress.position++;
     progress.logMillis = Math.max(progress.logMillis, logMillis);
     progress.wallMillis = Math.max(progress.wallMillis, wallMillis);
-    if (table.removeExpired(progress.wallMillis)) {
+    if (table.removeExpired(progress.wallMillis, isReviewing())) {
       progress.markDirty();
     }
     Outcome outcome = execute(command);
@@ -193,7 +193,8 @@ public final class PersonalDataState implements ReplicatedState {
   }
 
   private void execute(PersonalDataChange change) {
-    if (change.isErasure() || change.endsWallMillis() <= progress.wallMillis) {
+    boolean reviewed = isReviewing() && PersonalDataRecord.REVIEWED_KINDS.contains(change.kind());
+    if (change.isErasure() || (!reviewed && change.endsWallMillis() <= progress.wallMillis)) {
       table.remove(change.name());
     } else {
       table.put(
@@ -217,6 +218,10 @@ public final class PersonalDataState implements ReplicatedState {
       throw new StateDivergedException(
           "the personal data differs from the leader's after command " + position);
     }
+  }
+
+  boolean isReviewing() {
+    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(progress.behaviour);
   }
 
   long hash() {

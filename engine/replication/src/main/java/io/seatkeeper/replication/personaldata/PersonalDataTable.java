@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 
 /** All personal data records, by name and by expiry time. */
 final class PersonalDataTable {
+  private static final Comparator<PersonalDataRecord> BY_END =
+      Comparator.comparingLong(PersonalDataRecord::endsWallMillis)
+          .thenComparing(PersonalDataRecord::name);
+
   private final TreeMap<Name, PersonalDataRecord> records = new TreeMap<>();
-  private final TreeSet<PersonalDataRecord> ending =
-      new TreeSet<>(
-          Comparator.comparingLong(PersonalDataRecord::endsWallMillis)
-              .thenComparing(PersonalDataRecord::name));
+  private final TreeSet<PersonalDataRecord> ending = new TreeSet<>(BY_END);
+  private final TreeSet<PersonalDataRecord> toReview = new TreeSet<>(BY_END);
   private final ChangeJournal<Name> journal = new ChangeJournal<>();
   private long bytes;
   private long hash;
@@ -33,7 +35,7 @@ final class PersonalDataTable {
     }
     journal.add(name);
     if (record.endsWallMillis() != Long.MAX_VALUE) {
-      ending.add(record);
+      queueOf(record).add(record);
     }
     bytes += record.bytes().length();
     hash += record.hashTerm();
@@ -51,23 +53,39 @@ final class PersonalDataTable {
   }
 
   private void subtract(PersonalDataRecord record) {
-    ending.remove(record);
+    queueOf(record).remove(record);
     bytes -= record.bytes().length();
     hash -= record.hashTerm();
   }
 
-  /** Removes the records that have expired; returns whether there were any. */
-  boolean removeExpired(long wallMillis) {
+  private TreeSet<PersonalDataRecord> queueOf(PersonalDataRecord record) {
+    return PersonalDataRecord.REVIEWED_KINDS.contains(record.kind()) ? toReview : ending;
+  }
+
+  /**
+   * Removes the records that have expired; returns whether there were any.
+   *
+   * @param reviewing whether the reviewed kinds stay
+   */
+  boolean removeExpired(long wallMillis, boolean reviewing) {
     boolean any = false;
-    while (nextExpiryWallMillis() <= wallMillis) {
-      any |= remove(ending.first().name());
+    while (nextExpiryWallMillis(reviewing) <= wallMillis) {
+      any |= remove((firstEnd(ending) <= wallMillis ? ending : toReview).first().name());
     }
     return any;
   }
 
   /** The next expiry; {@link Long#MAX_VALUE} for none. */
-  long nextExpiryWallMillis() {
-    return ending.isEmpty() ? Long.MAX_VALUE : ending.first().endsWallMillis();
+  long nextExpiryWallMillis(boolean reviewing) {
+    return reviewing ? firstEnd(ending) : Math.min(firstEnd(ending), firstEnd(toReview));
+  }
+
+  private static long firstEnd(TreeSet<PersonalDataRecord> queue) {
+    return queue.isEmpty() ? Long.MAX_VALUE : queue.first().endsWallMillis();
+  }
+
+  List<PersonalDataRecord> dueForReview(long wallMillis) {
+    return toReview.stream().takeWhile(record -> record.endsWallMillis() <= wallMillis).toList();
   }
 
   /** The records of a kind whose keys begin with a text, by key. */

@@ -38,6 +38,16 @@ public final class PersonalDataView implements StateMachineProgressView {
     return state.table().journal().changesAfter(after);
   }
 
+  /** Whether {@link PersonalDataRecord#REVIEWED_KINDS} wait for a review at their end. */
+  public boolean isReviewing() {
+    return state.isReviewing();
+  }
+
+  /** The records of those kinds whose end has come by a time, the earliest first. */
+  public List<PersonalDataRecord> dueForReview(long wallMillis) {
+    return isReviewing() ? state.table().dueForReview(wallMillis) : List.of();
+  }
+
   public int size() {
     return state.table().size();
   }
@@ -103,6 +113,6 @@ public final class PersonalDataView implements StateMachineProgressView {
   /** The leader writes an entry at that time, which expires the record. */
   @Override
   public long nextOpeningWallMillis() {
-    return state.table().nextExpiryWallMillis();
+    return state.table().nextExpiryWallMillis(isReviewing());
   }
 }

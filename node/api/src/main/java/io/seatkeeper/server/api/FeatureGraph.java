@@ -216,7 +216,8 @@ final class FeatureGraph {
             mails.linkRecovery(),
             checkout.checkoutForm(),
             checkout.checkoutGuard(),
-            checkout.consents()));
+            checkout.consents(),
+            payments.disputes()));
 
     // The admin layer.
     cells = register(new CellsFeature(context, keys, StoredData.KINDS));

@@ -6,12 +6,15 @@ import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.replication.AuditDamagedException;
 import io.seatkeeper.replication.backup.BackupCondition;
 import io.seatkeeper.replication.backup.BackupDecryption;
+import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.DamagedBackupException;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.server.api.admin.restore.LaterErasures;
+import io.seatkeeper.server.api.admin.restore.OtherBackups;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -120,6 +123,18 @@ final class BackupInput {
         | AuditDamagedException e) {
       throw new CommandException(ExitCode.BROKEN, failure + ": " + e.getMessage(), e);
     }
+  }
+
+  /** The erasures that the node's continuous backup and those beside this one record. */
+  LaterErasures readErasures(@Nullable BackupSettings configured, BackupCondition condition)
+      throws IOException, InterruptedException {
+    Path backup = Objects.requireNonNull(from);
+    return identity == null
+        ? new OtherBackups(backup, null).readErasures(configured, condition)
+        : withTempDirectory(
+            scratch ->
+                new OtherBackups(backup, new OtherBackups.Keys(identityFile(), scratch))
+                    .readErasures(configured, condition));
   }
 
   private Path identityFile() {

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.backup.BackupCondition;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.api.admin.restore.LaterErasures;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,7 +60,8 @@ final class RestoreCommand extends AdminCommand.Subcommand {
             }
           }
           BackupInput.printCoverage(condition, System.out);
-          printReport(ClusterRestore.restore(source, data, quarantine, TIME));
+          LaterErasures erasures = backup.readErasures(configuration().backup(), condition);
+          printReport(ClusterRestore.restore(source, data, quarantine, TIME, erasures));
           return ExitCode.OK;
         });
   }
@@ -71,6 +73,7 @@ final class RestoreCommand extends AdminCommand.Subcommand {
             + BackupInput.formatTime(report.restore().backupEndMillis())
             + ": later sales, refunds and key revocations are lost. Check the payment provider"
             + " with 'admin later-sales --stripe', and revoke such keys again.");
+    System.out.println("Erase again any buyer who was erased after the newest of your backups.");
     System.out.println(
         "All sessions are revoked, as are the later scanner codes recorded in the backup.");
     System.out.println("Founded cluster " + report.cluster() + " from the backup.");

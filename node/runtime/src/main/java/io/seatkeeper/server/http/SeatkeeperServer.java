@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.admin.kinds.StoredData;
 import io.seatkeeper.server.api.admin.moves.CellBalancer;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -68,6 +69,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final long drainMillis;
   private final DrainState drain;
   private final HttpStack http;
+  private final Restores restores;
   private volatile @Nullable ContinuousBackup backup;
   private boolean closed;
 
@@ -128,6 +130,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.mover = new PlacementGroupMover(node.router(), steps, movesEveryMillis, time);
     ServerMetrics.register(mover, metricRegistry);
     this.dataDirectory = config.node().dataDirectory();
+    this.restores = context.restores();
     this.http =
         new HttpStack(config, node, context, keys, outside, drain, () -> backup, tracing, cellPort);
     writeOperatorKey(config.host(), operatorKey);
@@ -246,7 +249,7 @@ public final class SeatkeeperServer implements AutoCloseable {
    * @param name the node's name
    */
   public synchronized void startBackup(BackupSettings settings, String name) {
-    ContinuousBackup follows = ContinuousBackup.start(node, settings, name);
+    ContinuousBackup follows = ContinuousBackup.start(node, settings, name, restores::isReleased);
     BackupMetrics.register(follows, metricRegistry);
     backup = follows;
   }

@@ -159,6 +159,7 @@ final class AudienceCommands {
             "EUR",
             event.starts().toString(),
             null,
+            null,
             null));
   }
 

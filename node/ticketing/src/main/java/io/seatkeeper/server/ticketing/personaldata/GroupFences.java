@@ -73,6 +73,11 @@ public final class GroupFences {
     return hasCells.getAsBoolean() && recordOf(group) != null;
   }
 
+  public boolean isFenced(PersonalDataRecord record) {
+    String group = hasCells.getAsBoolean() ? groupOf(record) : null;
+    return group != null && isFenced(group);
+  }
+
   /** The fences by group. */
   public Map<String, Fence> all() {
     return store

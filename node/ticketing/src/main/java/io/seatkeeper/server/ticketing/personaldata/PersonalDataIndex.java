@@ -107,6 +107,54 @@ public final class PersonalDataIndex {
         .toList();
   }
 
+  /** The same with the metadata of the person's orders, and any other that has the address. */
+  public List<PersonalDataRecord> recordsAbout(String workspace, String mail) {
+    String address = PersonalDataStore.normaliseAddress(mail);
+    List<PersonalDataRecord> own = recordsWithAddress(workspace, mail);
+    Stream<String> ordered =
+        own.stream().filter(PersonalDataStore.ORDER::matches).map(PersonalDataRecord::key);
+    // SQLite changes the case of ASCII letters only, so it selects by the at sign.
+    List<String> mentioning =
+        query(
+            sql -> {
+              List<String> keys = new ArrayList<>();
+              sql.scan(
+                  "SELECT key, value FROM metadata WHERE workspace = ? AND instr(value, '@')",
+                  row -> {
+                    if (PersonalDataStore.normaliseAddress(row.getString(2)).contains(address)) {
+                      keys.add(row.getString(1));
+                    }
+                    return true;
+                  },
+                  workspace);
+              return keys;
+            });
+    Stream<PersonalDataRecord> metadata =
+        Stream.concat(
+            loadMetadata(workspace, ordered),
+            loadMetadata(workspace, mentioning.stream())
+                .filter(record -> KeptMetadata.KIND.parse(record).mentions(address)));
+    return Stream.concat(own.stream(), metadata.distinct()).toList();
+  }
+
+  private Stream<PersonalDataRecord> loadMetadata(String workspace, Stream<String> keys) {
+    return keys.flatMap(
+        key -> Stream.ofNullable(store.record(new Name(workspace, KeptMetadata.KIND.name(), key))));
+  }
+
+  /** The {@link PersonalDataStore#key keys} of the orders whose metadata has a value. */
+  public List<String> ordersWithMetadata(String workspace, String name, String value) {
+    return query(
+        sql ->
+            sql.list(
+                "SELECT key FROM metadata INDEXED BY by_value"
+                    + " WHERE workspace = ? AND name = ? AND value = ?",
+                row -> row.getString(1),
+                workspace,
+                name,
+                value));
+  }
+
   /** The buyers with an email address. */
   public List<StoredBuyer> buyersWithAddress(String workspace, String mail) {
     return toBuyers(recordsWithAddress(workspace, mail));

@@ -16,6 +16,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,11 @@ final class PersonalDataMirror implements Mirror {
       CREATE VIRTUAL TABLE trigrams USING fts5 (
         plain, shortened, content = texts, content_rowid = id, columnsize = 0, detail = none,
         tokenize = 'trigram case_sensitive 1');
+
+      CREATE TABLE metadata (
+        workspace TEXT, key TEXT, name TEXT, value TEXT,
+        PRIMARY KEY (workspace, key, name)) WITHOUT ROWID;
+      CREATE INDEX by_value ON metadata (workspace, name, value);
 
       CREATE TABLE progress (hash INTEGER, clean_from INTEGER, has_erased INTEGER);
       INSERT INTO progress VALUES (0, 0, FALSE);
@@ -172,6 +178,8 @@ final class PersonalDataMirror implements Mirror {
     }
     if (isAboutOrder(name.kind())) {
       updateText(sql, name, searchTextOf(current));
+    } else if (name.kind().equals(KeptMetadata.KIND.name())) {
+      updateMetadata(sql, name, record);
     } else if (name.kind().equals(TicketRecipientStore.KIND.name())) {
       updateText(
           sql,
@@ -180,6 +188,22 @@ final class PersonalDataMirror implements Mirror {
               ? null
               : SearchText.of(
                   TicketRecipientStore.parse(record).recipient().nameOrEmpty() + " " + mail));
+    }
+  }
+
+  private static void updateMetadata(Sql sql, Name name, @Nullable PersonalDataRecord record)
+      throws SQLException {
+    sql.update(
+        "DELETE FROM metadata WHERE workspace = ? AND key = ?", name.workspace(), name.key());
+    if (record != null) {
+      for (Map.Entry<String, String> pair : KeptMetadata.KIND.parse(record).values().entrySet()) {
+        sql.update(
+            "INSERT INTO metadata VALUES (?, ?, ?, ?)",
+            name.workspace(),
+            name.key(),
+            pair.getKey(),
+            pair.getValue());
+      }
     }
   }
 

@@ -15,6 +15,7 @@ import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Request and response bodies for buyers' personal data. */
@@ -69,7 +70,9 @@ public final class PersonalDataRequests {
       @ApiDoc("The buyer's name; empty if not given.") String name,
       @ApiDoc("The buyer's email address; empty if not given.") String mail,
       @ApiDoc("The language for emails; empty for English.") String language,
-      @ApiDoc("When the data is erased automatically; omitted if nothing is stored.")
+      @ApiDoc(
+              "When the data is erased automatically, unless money is due then; omitted if nothing"
+                  + " is stored.")
           @Nullable String keptUntil,
       @ApiDoc(
               "The delivery status of the order's emails, the newest of each kind. Only for the"
@@ -115,15 +118,30 @@ public final class PersonalDataRequests {
 
   @Json
   @ResponseSchema
-  public record Forgotten(@ApiDoc("The number of records erased.") int records) {
+  public record Forgotten(
+      @ApiDoc("The number of records erased.") int records,
+      @ApiDoc(
+              "The number of issued invoices that keep their recipient's name, postal address and"
+                  + " VAT number; absent if none.")
+          @Nullable Integer invoicesKept) {
+    public static Forgotten of(int records, int invoicesKept) {
+      return new Forgotten(records, invoicesKept == 0 ? null : invoicesKept);
+    }
+
     public static Forgotten sum(List<Forgotten> parts) {
-      return new Forgotten(parts.stream().mapToInt(Forgotten::records).sum());
+      return of(
+          parts.stream().mapToInt(Forgotten::records).sum(),
+          parts.stream().mapToInt(part -> Objects.requireNonNullElse(part.invoicesKept, 0)).sum());
     }
   }
 
   @Json
   @ApiDoc
   public record KeepingRule(
-      @ApiDoc("Days after the event. Defaults to 30.") @FieldLimits(min = 1, max = 3650)
-          int days) {}
+      @ApiDoc("Days after the event. Defaults to 30.") @FieldLimits(min = 1, max = 3650) int days,
+      @ApiDoc(
+              "Years for which an invoice keeps its recipient, from the end of its year; 0 to erase"
+                  + " the recipient with the buyer. Defaults to 10. Unchanged if omitted.")
+          @FieldLimits(min = 0, max = 30)
+          @Nullable Integer invoiceYears) {}
 }

@@ -29,10 +29,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,27 +151,41 @@ public final class PersonalDataStore {
         workspace, key(stored.group, buyer.order()), stored.revision, stored.endsWallMillis, buyer);
   }
 
-  public void eraseBuyer(String workspace, String group, String order) throws InterruptedException {
-    erase(workspace, ORDER, key(group, order));
+  /** An order's buyer, receipt recipient and metadata, in this order, as far as they are stored. */
+  public List<PersonalDataRecord> orderRecords(String workspace, String group, String order) {
+    return Stream.of(ORDER, ReceiptRecipientStore.KIND, KeptMetadata.KIND)
+        .flatMap(kind -> Stream.ofNullable(record(workspace, kind, key(group, order))))
+        .toList();
+  }
+
+  /** Whether the records of an order wait for a review at their end, instead of expiring. */
+  public boolean isReviewing() {
+    return read(PersonalDataView::isReviewing);
+  }
+
+  /** The records of orders whose end has come, in all workspaces. */
+  public List<PersonalDataRecord> dueForReview() {
+    long now = time.millis();
+    return read(view -> view.dueForReview(now));
   }
 
   public static DataSubject subjectOf(PersonalDataRecord record) {
     return SUBJECT.fromJson(record.bytes().toArray());
   }
 
-  /** Erases all records about the person with an email address, and returns their number. */
-  public int eraseByAddress(String workspace, String mail) throws InterruptedException {
-    fences.requireNoneIncoming();
-    List<PersonalDataRecord> records = index.recordsWithAddress(workspace, mail);
+  /**
+   * Erases records that somebody asked to have erased, so that a restore can repeat it.
+   *
+   * @param others changes that are applied with it atomically
+   */
+  public void eraseOnRequest(List<PersonalDataRecord> records, List<PersonalDataChange> others)
+      throws InterruptedException {
+    long now = time.millis();
     apply(
-        records.stream()
-            .map(
-                record ->
-                    PersonalDataChange.erase(
-                        workspace, record.kind(), record.key(), PersonalDataChange.ANY_REVISION))
+        Stream.concat(
+                records.stream().flatMap(record -> Erasure.changesFor(record, now)),
+                others.stream())
             .toList());
-    fences.requireNoneIncoming();
-    return records.size();
   }
 
   /** The normalised address of the person that a record is about; null if it has none. */
@@ -201,7 +217,8 @@ public final class PersonalDataStore {
     return new StoredBuyer(group, record.revision(), record.endsWallMillis(), ORDER.parse(record));
   }
 
-  static String key(String group, String order) {
+  /** The key of an order's records. */
+  public static String key(String group, String order) {
     return order + "/" + group;
   }
 
@@ -260,6 +277,15 @@ public final class PersonalDataStore {
   /** Waits until this node has every change that any node has confirmed. It costs a log entry. */
   public void catchUp(String workspace) throws InterruptedException {
     erase(workspace, RULES, "none");
+  }
+
+  /** The same for a read, which need not be followed by a clean-up of the log. */
+  public void awaitLatest() {
+    try {
+      var _ = log.awaitLatest(CATCH_UP).join();
+    } catch (CompletionException e) {
+      throw Problems.of(e).toException();
+    }
   }
 
   /** Erases a record, if it exists. */

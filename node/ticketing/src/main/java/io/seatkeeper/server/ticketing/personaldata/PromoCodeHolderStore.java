@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores the names of the holders of a list's codes. Names are personal data, so they are stored
@@ -30,9 +31,13 @@ public final class PromoCodeHolderStore {
 
   private final PersonalDataStore personalData;
 
-  /** Some names, by their codes. */
+  /**
+   * Some names, by their codes.
+   *
+   * @param event the key of the list's event; null if an earlier release stored them
+   */
   @io.avaje.jsonb.Json
-  record Holders(Map<String, String> names) {}
+  record Holders(Map<String, String> names, @Nullable String event) {}
 
   public PromoCodeHolderStore(PersonalDataStore personalData) {
     this.personalData = personalData;
@@ -53,7 +58,12 @@ public final class PromoCodeHolderStore {
 
   /** Replaces the names of a list. */
   public void replaceNames(
-      String workspace, String group, String list, Map<String, String> names, long endsWallMillis)
+      String workspace,
+      String group,
+      String event,
+      String list,
+      Map<String, String> names,
+      long endsWallMillis)
       throws InterruptedException {
     List<PersonalDataRecord> before = personalData.records(workspace, KIND, list + "/");
     Set<String> kept = new HashSet<>();
@@ -63,7 +73,12 @@ public final class PromoCodeHolderStore {
       codes.forEach(code -> some.put(code, names.get(code)));
       String key = list + "/" + kept.size() + "/" + group;
       personalData.store(
-          workspace, KIND, key, PersonalDataChange.ANY_REVISION, endsWallMillis, new Holders(some));
+          workspace,
+          KIND,
+          key,
+          PersonalDataChange.ANY_REVISION,
+          endsWallMillis,
+          new Holders(some, event));
       kept.add(key);
     }
     for (PersonalDataRecord record : before) {

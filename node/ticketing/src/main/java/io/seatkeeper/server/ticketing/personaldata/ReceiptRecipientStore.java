@@ -8,11 +8,12 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.RecordGroup;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores receipt recipients other than the buyer, such as a company. They are retained as long as
- * the buyer, and found and erased by the buyer's email address.
+ * Stores receipt recipients other than the buyer, such as a company. They are found by the buyer's
+ * email address. When the buyer is erased, an issued invoice's becomes a {@link KeptInvoice}.
  *
  * <p>Not for event loops. Methods throw like those of {@link PersonalDataStore}.
  */
@@ -101,10 +102,20 @@ public final class ReceiptRecipientStore {
     }
   }
 
+  /** The recipient that an issued invoice has kept; null if there is none. */
+  public @Nullable KeptInvoice findKept(String workspace, String group, String order) {
+    PersonalDataRecord record = personalData.record(workspace, KeptInvoice.KIND, key(group, order));
+    return record == null ? null : KeptInvoice.KIND.parse(record);
+  }
+
+  /** Erases the recipient, also from an issued invoice. */
   public void erase(String workspace, String group, String order) throws InterruptedException {
-    if (personalData.record(workspace, KIND, key(group, order)) != null) {
-      personalData.erase(workspace, KIND, key(group, order));
-    }
+    personalData.eraseOnRequest(
+        Stream.of(KIND, KeptInvoice.KIND)
+            .flatMap(
+                kind -> Stream.ofNullable(personalData.record(workspace, kind, key(group, order))))
+            .toList(),
+        List.of());
   }
 
   private void store(
@@ -114,7 +125,7 @@ public final class ReceiptRecipientStore {
         workspace, KIND, key(group, recipient.order), revision, endsWallMillis, recipient);
   }
 
-  static RecipientRecord parse(PersonalDataRecord record) {
+  public static RecipientRecord parse(PersonalDataRecord record) {
     return new RecipientRecord(
         record.key().substring(record.key().indexOf('/') + 1),
         record.revision(),

@@ -110,6 +110,7 @@ final class PromoCodeImportEndpoint {
     codeHolderStore.replaceNames(
         metadata.workspace(),
         metadata.group(),
+        metadata.key(),
         list.key(),
         read.names(),
         retention.endWallMillis(metadata.workspace(), metadata.key(), true));

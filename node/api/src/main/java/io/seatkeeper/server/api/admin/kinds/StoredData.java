@@ -60,7 +60,10 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.ticketing.personaldata.Erasure;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences;
+import io.seatkeeper.server.ticketing.personaldata.KeptInvoice;
+import io.seatkeeper.server.ticketing.personaldata.KeptMetadata;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -146,6 +149,9 @@ public final class StoredData {
           List.of(
               PersonalDataStore.ORDER,
               ReceiptRecipientStore.KIND,
+              KeptInvoice.KIND,
+              KeptMetadata.KIND,
+              Erasure.KIND,
               TicketRecipientStore.KIND,
               MailOutbox.UNSENT,
               UndeliveredMails.KIND,

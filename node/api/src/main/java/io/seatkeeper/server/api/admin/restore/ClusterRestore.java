@@ -37,6 +37,7 @@ public final class ClusterRestore {
   private final BackupSource source;
   private final boolean quarantined;
   private final TimeSource time;
+  private final LaterErasures erasures;
   private @Nullable Report report;
 
   /**
@@ -57,7 +58,9 @@ public final class ClusterRestore {
       boolean complete,
       CellDirectory cells) {}
 
-  private ClusterRestore(BackupSource source, boolean quarantined, TimeSource time) {
+  private ClusterRestore(
+      BackupSource source, boolean quarantined, TimeSource time, LaterErasures erasures) {
+    this.erasures = erasures;
     this.source = source;
     this.quarantined = quarantined;
     this.time = time;
@@ -72,7 +75,18 @@ public final class ClusterRestore {
   public static Report restore(
       BackupSource source, Path dataDirectory, boolean quarantined, TimeSource time)
       throws IOException, InterruptedException {
-    ClusterRestore restore = new ClusterRestore(source, quarantined, time);
+    return restore(source, dataDirectory, quarantined, time, new LaterErasures());
+  }
+
+  /** The same, and repeats the erasures that other backups record. */
+  public static Report restore(
+      BackupSource source,
+      Path dataDirectory,
+      boolean quarantined,
+      TimeSource time,
+      LaterErasures erasures)
+      throws IOException, InterruptedException {
+    ClusterRestore restore = new ClusterRestore(source, quarantined, time, erasures);
     var _ = source.restore(dataDirectory, restore::finish);
     return Objects.requireNonNull(restore.report);
   }
@@ -96,6 +110,7 @@ public final class ClusterRestore {
       cluster.apply(log, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
       cluster.apply(log, new StartReceiptSeries(series));
     }
+    erasures.repeat(cluster);
     // Neither may stop a restore: damage after the restore point may be its very reason.
     BackupContents end = null;
     ShardView latestCatalogue = cluster.catalogue();

@@ -71,8 +71,9 @@ public final class BuyerEndpoints {
   private final CheckoutForm form;
   private final CheckoutGuard checkoutGuard;
   private final MarketingConsents consents;
+  private final BuyerErasure erasure;
 
-  public BuyerEndpoints(
+  BuyerEndpoints(
       OrderService orders,
       PersonalDataStore personalData,
       BuyerRetentionPolicy retention,
@@ -80,7 +81,9 @@ public final class BuyerEndpoints {
       CheckoutForm form,
       CheckoutGuard checkoutGuard,
       MarketingConsents consents,
-      MailGuard mailGuard) {
+      MailGuard mailGuard,
+      BuyerErasure erasure) {
+    this.erasure = erasure;
     this.orders = orders;
     this.personalData = personalData;
     this.retention = retention;
@@ -171,8 +174,7 @@ public final class BuyerEndpoints {
   }
 
   private boolean isStored(BuyerLocation location, String order) {
-    return personalData.buyer(location.workspace, location.group, order) != null
-        || recipients.find(location.workspace, location.group, order) != null;
+    return !personalData.orderRecords(location.workspace, location.group, order).isEmpty();
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
@@ -217,7 +219,8 @@ public final class BuyerEndpoints {
             body,
             before == null || anonymous ? CheckoutRecord.NONE : before.buyer().checkoutOrNone());
     if (anonymous && checkout.equals(CheckoutRecord.NONE)) {
-      eraseBuyer(BuyerLocation.of(event), order);
+      eraseLinkedRecords(BuyerLocation.of(event), order);
+      erasure.clearDetails(event.workspace(), event.group(), order);
       return false;
     }
     boolean bought = found.isBought();
@@ -274,17 +277,17 @@ public final class BuyerEndpoints {
     if (!isStored(location, order)) {
       orders.find(WorkspaceScope.of(location.workspace), location.event, order);
     }
-    eraseBuyer(location, order);
+    eraseLinkedRecords(location, order);
+    erasure.eraseOrder(location.workspace, location.group, order);
     return ApiResponse.empty(204);
   }
 
-  private void eraseBuyer(BuyerLocation location, String order) throws InterruptedException {
+  private void eraseLinkedRecords(BuyerLocation location, String order)
+      throws InterruptedException {
     StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
     if (kept != null) {
       checkoutGuard.erasePurchases(location.workspace, order, kept.buyer().mail());
     }
-    personalData.eraseBuyer(location.workspace, location.group, order);
-    recipients.erase(location.workspace, location.group, order);
     consents.erase(location.workspace, location.group, order);
   }
 
@@ -308,8 +311,7 @@ public final class BuyerEndpoints {
 
   private ApiResponse erasePerson(Exchange exchange) throws InterruptedException {
     String mail = exchange.body(Person.class).mail();
-    int records = personalData.eraseByAddress(exchange.credential().workspace(), mail);
-    return ApiResponse.json(200, new Forgotten(records));
+    return ApiResponse.json(200, erasure.erasePerson(exchange.credential().workspace(), mail));
   }
 
   private ApiResponse readRetentionRule(Exchange exchange) {
@@ -318,8 +320,7 @@ public final class BuyerEndpoints {
 
   private ApiResponse setRetentionRule(Exchange exchange) throws InterruptedException {
     KeepingRule rule = exchange.body(KeepingRule.class);
-    retention.setRule(exchange.credential().workspace(), rule);
-    return ApiResponse.json(200, rule);
+    return ApiResponse.json(200, retention.setRule(exchange.credential().workspace(), rule));
   }
 
   private ApiResponse buyerResponse(Exchange exchange, BuyerLocation location, String order) {

@@ -41,11 +41,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Updates the retention period of buyers' personal data: shortens it once their order is abandoned,
- * and adjusts it when their event is rescheduled. Runs on one node of a cluster.
+ * and adjusts it when their event is rescheduled or the rule changes. Runs on one node of a
+ * cluster.
  */
 public final class BuyerRetentionTask {
   private static final long INTERVAL_MILLIS = 60_000;
@@ -62,6 +64,9 @@ public final class BuyerRetentionTask {
   private final ReceiptRecipientStore recipients;
   private final BuyerRetentionPolicy retention;
   private final CheckoutGuard checkoutGuard;
+  private final OpenClaims claims;
+  private final InvoiceRetention invoices;
+  private final ShorterRetention shorter;
   private final Map<String, Checkpoint> checkpoints = new HashMap<>();
   private @Nullable Cursor documentCursor;
   private long phaseChanges;
@@ -70,12 +75,15 @@ public final class BuyerRetentionTask {
   /** The last round in a workspace: later ones check only what has changed since. */
   private record Checkpoint(long revision, KeepingRule rule) {}
 
-  public BuyerRetentionTask(
+  BuyerRetentionTask(
       ShardRouter shards,
       OrderService orders,
       PersonalDataStore personalData,
       BuyerRetentionPolicy retention,
       CheckoutGuard checkoutGuard,
+      OpenClaims claims,
+      InvoiceRetention invoices,
+      ShorterRetention shorter,
       TimeSource time,
       CellMoves moves,
       BackgroundBudget budget) {
@@ -86,6 +94,9 @@ public final class BuyerRetentionTask {
     this.personalData = personalData;
     this.retention = retention;
     this.checkoutGuard = checkoutGuard;
+    this.claims = claims;
+    this.invoices = invoices;
+    this.shorter = shorter;
     this.time = time;
     this.recipients = new ReceiptRecipientStore(personalData);
   }
@@ -125,10 +136,16 @@ public final class BuyerRetentionTask {
     applyInBatches(
         personalData.index().unpaidBuyers(workspace).stream()
             .filter(kept -> !personalData.fences().isFenced(kept.group()))
+            // After a long stop, the review decides about those whose time has come.
+            .filter(kept -> kept.endsWallMillis() > time.millis())
             .flatMap(kept -> followOrderIfReadable(workspace, kept).stream())
             .toList());
     Checkpoint before = checkpoints.get(workspace);
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
+    if (revision == 0) {
+      applyInBatches(
+          Stream.concat(invoices.followRule(workspace), shorter.followRule(workspace)).toList());
+    }
     Set<String> events = new TreeSet<>(personalData.index().eventsStoredAfter(workspace, revision));
     for (DocumentKey key : changed) {
       if (key.workspace().equals(workspace) && EventDetailsStore.KIND.matches(key.name())) {
@@ -138,11 +155,8 @@ public final class BuyerRetentionTask {
     boolean complete = true;
     for (String event : events) {
       try {
-        Instant end = retention.retentionEnd(workspace, event);
-        if (end != null
-            && end.isAfter(time.instant())
-            && !personalData.fences().isFenced(EventDirectory.groupOf(event))) {
-          updateEventRetention(workspace, event, end.toEpochMilli());
+        if (!personalData.fences().isFenced(EventDirectory.groupOf(event))) {
+          updateEvent(workspace, event);
         }
       } catch (ArchiveDamagedException _) {
         complete = false;
@@ -173,13 +187,37 @@ public final class BuyerRetentionTask {
       return Optional.empty();
     }
     long since = found == null ? time.millis() : found.order().changedWallMillis();
-    StoredBuyer shorter =
-        new StoredBuyer(
-            kept.group(),
-            kept.revision(),
-            since + BuyerRetentionPolicy.UNPAID.toMillis(),
-            kept.buyer());
-    return Optional.of(PersonalDataStore.replaceBuyerChange(workspace, shorter, kept.buyer()));
+    long claimed =
+        claims.endWallMillis(
+            workspace, kept.group(), kept.buyer().order(), found == null ? null : found.order());
+    long end = Math.max(since + BuyerRetentionPolicy.UNPAID.toMillis(), claimed);
+    if (end >= kept.endsWallMillis()) {
+      return Optional.empty();
+    }
+    StoredBuyer sooner = new StoredBuyer(kept.group(), kept.revision(), end, kept.buyer());
+    return Optional.of(PersonalDataStore.replaceBuyerChange(workspace, sooner, kept.buyer()));
+  }
+
+  private void updateEvent(String workspace, String event) throws InterruptedException {
+    Instant end = retention.retentionEnd(workspace, event);
+    if (end != null) {
+      updateEventRetention(workspace, event, end.toEpochMilli());
+      return;
+    }
+    // The review keeps those whose order has a claim, or tickets for another date.
+    long latest = shorter.latestEnd(workspace, event);
+    if (latest != Long.MAX_VALUE && personalData.isReviewing()) {
+      PersonalDataIndex.EventRecords later =
+          personalData.index().expiringOutside(workspace, event, 0, latest);
+      applyInBatches(
+          later.buyers().stream()
+              .filter(kept -> kept.buyer().bought())
+              .map(kept -> retainUntil(workspace, kept, latest))
+              .toList());
+      for (ReceiptRecipientStore.RecipientRecord found : later.recipients()) {
+        recipients.retainUntil(workspace, found, latest);
+      }
+    }
   }
 
   private void updateEventRetention(String workspace, String event, long endMillis)
@@ -237,8 +275,8 @@ public final class BuyerRetentionTask {
   }
 
   /**
-   * Returns the end of retention for the last of an order's events. An event that has no date, or
-   * is long over, leaves the stored end unchanged.
+   * Returns the end of retention for the last of an order's events. An event that has no date
+   * leaves the stored end unchanged, and an order's claims keep it from being shortened.
    */
   private long retentionEndMillis(@Nullable LoadedOrder order, long eventEnd, long stored) {
     long end =
@@ -249,7 +287,15 @@ public final class BuyerRetentionTask {
                 .mapToLong(each -> each == null ? stored : each.toEpochMilli())
                 .max()
                 .orElse(eventEnd);
-    return end > time.millis() ? end : stored;
+    long claimed =
+        order == null
+            ? 0
+            : claims.endWallMillis(
+                order.event().workspace(),
+                order.event().group(),
+                order.order().reference(),
+                order.order());
+    return retention.withGrace(Math.max(end, Math.min(stored, claimed)), stored);
   }
 
   private static PersonalDataChange retainUntil(

@@ -10,6 +10,7 @@ import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -27,8 +28,13 @@ public final class BuyersFeature extends ApiFeature {
       OrderLinkRecovery linkRecovery,
       CheckoutForm checkoutForm,
       CheckoutGuard checkoutGuard,
-      MarketingConsents consents) {
+      MarketingConsents consents,
+      DisputeStore disputes) {
     PersonalDataStore personalData = context.personalData();
+    InvoiceRetention invoices =
+        new InvoiceRetention(personalData, retention, context.orderIndex(), context.archive());
+    OpenClaims claims =
+        new OpenClaims(retention, disputes, context.restores().laterSales(), context.time());
     BuyerEndpoints buyers =
         new BuyerEndpoints(
             orders,
@@ -38,7 +44,8 @@ public final class BuyersFeature extends ApiFeature {
             checkoutForm,
             checkoutGuard,
             consents,
-            mailGuard);
+            mailGuard,
+            new BuyerErasure(personalData, invoices));
     addRoutes(buyers.routes());
     checkoutGuard.setBuyerWriter(buyers::update);
     addRoutes(new EmailVerificationEndpoint(orders, personalData, notifications).route());
@@ -55,9 +62,24 @@ public final class BuyersFeature extends ApiFeature {
                 personalData,
                 retention,
                 checkoutGuard,
+                claims,
+                invoices,
+                new ShorterRetention(
+                    personalData, retention, context.events(), context.archive(), context.time()),
                 context.time(),
                 context.cells().moves(),
                 context.background())
+            ::start);
+    schedule(
+        new RetentionReview(
+                context.shards(),
+                context.orderIndex(),
+                personalData,
+                retention,
+                claims,
+                invoices,
+                context.background(),
+                context.time())
             ::start);
   }
 }

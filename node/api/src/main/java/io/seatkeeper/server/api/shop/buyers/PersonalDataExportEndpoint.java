@@ -69,7 +69,7 @@ public final class PersonalDataExportEndpoint {
   private ApiResponse export(Exchange exchange) {
     String mail = exchange.body(Person.class).mail();
     List<PersonalDataRecord> records =
-        personalData.index().recordsWithAddress(exchange.credential().workspace(), mail);
+        personalData.index().recordsAbout(exchange.credential().workspace(), mail);
     List<PersonsOrder> theirs =
         referencedOrders(records).stream()
             .map(name -> exportOrder(exchange, name))

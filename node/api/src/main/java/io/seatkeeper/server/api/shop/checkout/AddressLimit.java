@@ -159,10 +159,7 @@ public final class AddressLimit implements MoveParticipant {
   }
 
   void erasePurchases(String workspace, String reference, String mail) throws InterruptedException {
-    personalData.apply(
-        purchaseRecords(workspace, reference, mail).stream()
-            .map(record -> KIND.erase(workspace, record.key()))
-            .toList());
+    personalData.eraseOnRequest(purchaseRecords(workspace, reference, mail), List.of());
   }
 
   /**

@@ -141,23 +141,22 @@ public final class MarketingConsents {
   }
 
   public void erase(String workspace, String group, String order) throws InterruptedException {
-    if (find(workspace, group, order) != null) {
-      personalData.apply(
-          List.of(
-              KIND.erase(workspace, GIVEN + order + "/" + group),
-              KIND.erase(workspace, PENDING + order + "/" + group)));
-    }
+    personalData.eraseOnRequest(
+        Stream.of(GIVEN, PENDING)
+            .map(state -> state + order + "/" + group)
+            .flatMap(key -> Stream.ofNullable(personalData.record(workspace, KIND, key)))
+            .toList(),
+        List.of());
   }
 
   /** Erases all consents of an address, and returns their number. */
   int withdraw(String workspace, String mail) throws InterruptedException {
     personalData.fences().requireNoneIncoming();
-    List<PersonalDataChange> removals =
+    List<PersonalDataRecord> removals =
         personalData.index().recordsWithAddress(workspace, mail).stream()
             .filter(KIND::matches)
-            .map(record -> KIND.erase(workspace, record.key()))
             .toList();
-    personalData.apply(removals);
+    personalData.eraseOnRequest(removals, List.of());
     personalData.fences().requireNoneIncoming();
     return removals.size();
   }
@@ -227,10 +226,15 @@ public final class MarketingConsents {
         PersonalDataChange.store(
             workspace,
             KIND.name(),
-            GIVEN + pending.key().substring(PENDING.length()),
+            confirmedKey(pending.key()),
             PersonalDataChange.ANY_REVISION,
             Long.MAX_VALUE,
             bytes));
+  }
+
+  /** The key that a consent has once it is confirmed. */
+  public static String confirmedKey(String key) {
+    return key.startsWith(PENDING) ? GIVEN + key.substring(PENDING.length()) : key;
   }
 
   private @Nullable StoredBuyer buyerOf(String workspace, Consent consent) {

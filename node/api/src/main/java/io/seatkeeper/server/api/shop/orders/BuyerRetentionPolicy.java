@@ -16,6 +16,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,11 @@ public final class BuyerRetentionPolicy {
   /** The retention period for events without a date. */
   private static final Duration WITHOUT_DATE = Duration.ofDays(180);
 
-  private static final KeepingRule DEFAULT_RULE = new KeepingRule(30);
+  /** The time left to take back a change that ends a retention period at once. */
+  private static final Duration GRACE = Duration.ofDays(1);
+
+  private static final int DEFAULT_DAYS = 30;
+  private static final int DEFAULT_INVOICE_YEARS = 10;
   private static final String KEY = "keep";
 
   private final TimeSource time;
@@ -43,12 +48,38 @@ public final class BuyerRetentionPolicy {
     this.time = time;
   }
 
+  /** The workspace's rule, with all defaults filled in. */
   public KeepingRule rule(String workspace) {
     PersonalDataRecord record = personalData.record(workspace, PersonalDataStore.RULES, KEY);
-    return record == null ? DEFAULT_RULE : PersonalDataStore.RULES.parse(record);
+    KeepingRule stored =
+        record == null
+            ? new KeepingRule(DEFAULT_DAYS, null)
+            : PersonalDataStore.RULES.parse(record);
+    return stored.invoiceYears() == null
+        ? new KeepingRule(stored.days(), DEFAULT_INVOICE_YEARS)
+        : stored;
   }
 
-  public void setRule(String workspace, KeepingRule rule) throws InterruptedException {
+  public int invoiceYears(String workspace) {
+    return Objects.requireNonNull(rule(workspace).invoiceYears());
+  }
+
+  /** The end of a period that begins at a time. */
+  public long periodEndWallMillis(String workspace, long fromWallMillis) {
+    return fromWallMillis + Duration.ofDays(rule(workspace).days()).toMillis();
+  }
+
+  /** The end that replaces a stored one. It is never brought closer than a day from now. */
+  public long withGrace(long endWallMillis, long storedWallMillis) {
+    return Math.max(endWallMillis, Math.min(storedWallMillis, time.millis() + GRACE.toMillis()));
+  }
+
+  /** Stores a rule, and returns it with the values that it leaves unchanged. */
+  public KeepingRule setRule(String workspace, KeepingRule change) throws InterruptedException {
+    KeepingRule rule =
+        change.invoiceYears() == null
+            ? new KeepingRule(change.days(), invoiceYears(workspace))
+            : change;
     personalData.store(
         workspace,
         PersonalDataStore.RULES,
@@ -56,6 +87,7 @@ public final class BuyerRetentionPolicy {
         PersonalDataChange.ANY_REVISION,
         Long.MAX_VALUE,
         rule);
+    return rule;
   }
 
   /** Returns the end of retention for an event's buyers; null if the event has no date. */
@@ -119,13 +151,17 @@ public final class BuyerRetentionPolicy {
 
   /** Returns the end of retention for a buyer who is stored now. */
   public long endWallMillis(String workspace, String event, boolean bought) {
-    Instant now = time.instant();
+    return endWallMillis(workspace, event, bought, time.instant());
+  }
+
+  /** The same for one who is stored at another time. */
+  public long endWallMillis(String workspace, String event, boolean bought, Instant now) {
     if (!bought) {
       return now.plus(UNPAID).toEpochMilli();
     }
     Instant end = retentionEnd(workspace, event);
     // An address that is corrected after that time is still kept for a day.
-    Instant least = now.plus(Duration.ofDays(1));
+    Instant least = now.plus(GRACE);
     return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(least) ? least : end)
         .toEpochMilli();
   }

@@ -21,8 +21,8 @@ public final class OrderBodies {
           + " permanently. Secret key only.";
   public static final String METADATA =
       "Your own key-value strings. Keys are 1 to 40 ASCII letters, digits, dots, _ and -. At most"
-          + " 2,048 characters in total, as JSON. Do not include personal data: the log keeps it"
-          + " permanently. Secret key only.";
+          + " 2,048 characters in total, as JSON. They are retained and erased with the buyer's"
+          + " details. Secret key only.";
   public static final String SOURCE =
       "The parameters of the link that brought the buyer: utm_source, utm_medium, utm_campaign,"
           + " utm_term, utm_content and ref. Values are cut to 100 characters. Other names, and"
@@ -122,7 +122,8 @@ public final class OrderBodies {
           @Nullable String code,
       @ApiDoc("The discount from the promo code, in minor units.") @Nullable Long saved,
       @ApiDoc("The shop's own reference. Secret key only.") @Nullable String reference,
-      @ApiDoc("The shop's own metadata. Secret key only.") @Nullable Map<String, String> metadata,
+      @ApiDoc("The shop's own metadata, until it is erased with the buyer. Secret key only.")
+          @Nullable Map<String, String> metadata,
       @ApiDoc("The basket that the order belongs to. Secret key only.") @Nullable String basket,
       @Nullable PaymentLine paymentLine,
       @Nullable UsedPaymentMethod paymentMethod,

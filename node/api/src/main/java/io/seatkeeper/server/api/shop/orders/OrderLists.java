@@ -118,7 +118,7 @@ public final class OrderLists {
     OrderKeys keys = orderService.keysOf(shards.catalogue(), exchange.credential().workspace());
     // A deleted event has no order with a running deadline.
     Shard home = findEventShard(exchange);
-    OrderMapper mapper = new OrderMapper(archive, home);
+    OrderMapper mapper = orderService.mapper(home);
     long now = home == null ? 0 : home.logMillis();
     List<Order> items =
         found.stream()
@@ -173,7 +173,7 @@ public final class OrderLists {
                       .sorted((one, other) -> cursorOf(one).compareTo(cursorOf(other)))
                       .limit(limit + 1L)
                       .toList());
-      OrderMapper mapper = new OrderMapper(archive, shard);
+      OrderMapper mapper = orderService.mapper(shard);
       long now = shard.logMillis();
       for (OrderView order : due) {
         views.put(cursorOf(order), order);
@@ -250,7 +250,7 @@ public final class OrderLists {
               eventDetails.get(exchange.credential().workspace(), listed.key).record().timeZone();
           boolean named = Secret.BUYER.isVisible();
           return new OrderRows(
-                  new OrderMapper(archive, home),
+                  orderService.mapper(home),
                   order -> named ? buyerOf(order) : null,
                   format.apply(
                       ZoneId.of(

@@ -43,13 +43,21 @@ import org.jspecify.annotations.Nullable;
 public final class OrderMapper {
   private final EventArchive archive;
   private final @Nullable Shard home;
+  private final @Nullable OrderMetadataStore metadata;
   private final Map<Integer, Optional<EventInfo>> events = new HashMap<>();
 
   /**
+   * A mapper for lines and for the buyer's view. The shop's view needs {@link OrderService#mapper}.
+   *
    * @param home the shard of the orders' events, unless they were deleted; null if unknown
    */
   public OrderMapper(EventArchive archive, @Nullable Shard home) {
+    this(archive, home, null);
+  }
+
+  OrderMapper(EventArchive archive, @Nullable Shard home, @Nullable OrderMetadataStore metadata) {
     this.archive = archive;
+    this.metadata = metadata;
     this.home = home;
   }
 
@@ -75,7 +83,7 @@ public final class OrderMapper {
 
   /** Returns a mapper that names an event's places by another version of its chart. */
   public OrderMapper withVenue(int event, Venue venue) {
-    OrderMapper other = new OrderMapper(archive, home);
+    OrderMapper other = new OrderMapper(archive, home, metadata);
     other.events.put(
         event,
         Optional.ofNullable(eventInfo(event))
@@ -124,6 +132,7 @@ public final class OrderMapper {
     boolean open = order.state() == OrderState.OPEN;
     String link = pagePath(event, order.reference(), key);
     ShopNote note = secret ? order.annotations().note() : ShopNote.NONE;
+    Map<String, String> values = secret ? metadataOf(order) : Map.of();
     return new Order(
         order.reference(),
         event,
@@ -167,11 +176,15 @@ public final class OrderMapper {
             : order.code(),
         ExternallyPaidOrders.hasPromoCode(order) ? Long.valueOf(order.discount()) : null,
         note.reference().isEmpty() ? null : note.reference(),
-        note.metadata().isEmpty() ? null : OrderMetadataMapper.parseMetadata(note),
+        values.isEmpty() ? null : values,
         note.basket().isEmpty() ? null : note.basket(),
         null,
         paymentMethod(order),
         note.source().isEmpty() ? null : OrderSource.decode(note.source()).parameters());
+  }
+
+  Map<String, String> metadataOf(OrderView order) {
+    return Objects.requireNonNull(metadata, "not a mapper for the shop's view").read(order);
   }
 
   private static @Nullable UsedPaymentMethod paymentMethod(OrderView order) {

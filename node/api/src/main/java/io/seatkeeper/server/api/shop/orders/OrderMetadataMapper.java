@@ -27,10 +27,7 @@ public final class OrderMetadataMapper {
       @Nullable Map<String, String> metadata,
       String basket,
       @Nullable Map<String, String> source) {
-    String json =
-        metadata == null || metadata.isEmpty()
-            ? ""
-            : new JsonObject(new LinkedHashMap<>(metadata)).encode();
+    String json = encode(Objects.requireNonNullElse(metadata, Map.of()));
     if (json.length() > Limits.METADATA_CHARACTERS) {
       throw Problem.of(
               ProblemCode.OUT_OF_RANGE,
@@ -44,6 +41,11 @@ public final class OrderMetadataMapper {
         json,
         basket,
         OrderSource.sanitise(source).encode());
+  }
+
+  /** Metadata as JSON; empty for none. */
+  static String encode(Map<String, String> metadata) {
+    return metadata.isEmpty() ? "" : new JsonObject(new LinkedHashMap<>(metadata)).encode();
   }
 
   static Map<String, String> parseMetadata(ShopNote note) {

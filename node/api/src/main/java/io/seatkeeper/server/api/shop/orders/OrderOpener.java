@@ -142,6 +142,7 @@ public final class OrderOpener {
     OrderCode code = known == null ? promoCode.get() : known;
     for (int attempt = 0; ; attempt++) {
       OrderKeys.OrderIds naming = keys.deriveIds(event.group(), named, attempt);
+      ShopNote note = orderService.metadata().detach(event, naming.reference(), spec.note);
       Reply reply =
           sender.send(
               naming.reference(),
@@ -156,7 +157,7 @@ public final class OrderOpener {
                       caller,
                       code,
                       spec.withoutFees,
-                      spec.note));
+                      note));
       if (!(reply.outcome() instanceof Refused refused)) {
         return reply;
       }

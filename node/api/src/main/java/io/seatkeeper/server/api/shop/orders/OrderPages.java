@@ -4,7 +4,6 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.index.OrderIndex.LocatedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.BuyerName;
@@ -39,7 +38,6 @@ final class OrderPages {
   private final Shard catalogue;
   private final OrderIndex orderIndex;
   private final PersonalDataStore personalData;
-  private final EventArchive archive;
   private final OrderService orderService;
 
   /**
@@ -57,12 +55,10 @@ final class OrderPages {
       Shard catalogue,
       OrderIndex orderIndex,
       PersonalDataStore personalData,
-      EventArchive archive,
       OrderService orderService) {
     this.catalogue = catalogue;
     this.orderIndex = orderIndex;
     this.personalData = personalData;
-    this.archive = archive;
     this.orderService = orderService;
   }
 
@@ -86,7 +82,7 @@ final class OrderPages {
       }
     }
     OrderKeys keys = orderService.keysOf(catalogue, exchange.credential().workspace());
-    OrderMapper mapper = new OrderMapper(archive, null);
+    OrderMapper mapper = orderService.mapper(null);
     List<Order> items =
         page.values().stream()
             .map(

@@ -85,6 +85,7 @@ final class OrderRows {
     Buyer buyer = buyers.apply(order);
     int digits = PriceBodies.currencyDecimals(order.currency());
     OrderSource source = OrderSource.decode(order.annotations().note().source());
+    String metadata = OrderMetadataMapper.encode(mapper.metadataOf(order));
     boolean first = true;
     for (Line line : mapper.mapLines(order)) {
       table
@@ -129,9 +130,7 @@ final class OrderRows {
       table
           .cell(buyer == null ? "" : buyer.name())
           .cell(order.payment().isEmpty() ? "" : PaymentMethodName.of(order));
-      table
-          .cell(order.annotations().note().reference())
-          .cell(order.annotations().note().metadata());
+      table.cell(order.annotations().note().reference()).cell(metadata);
       table
           .cell(buyer == null ? "" : buyer.mail())
           .cell(

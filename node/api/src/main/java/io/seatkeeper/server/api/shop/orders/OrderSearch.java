@@ -65,8 +65,11 @@ public final class OrderSearch implements OrderProjection {
   private final OrderIndex index;
   private final EventDirectory events;
   private final OrderPages pages;
+  private final OrderMetadataStore metadataStore;
 
-  OrderSearch(OrderIndex index, EventDirectory events, OrderPages pages) {
+  OrderSearch(
+      OrderIndex index, EventDirectory events, OrderPages pages, OrderMetadataStore metadataStore) {
+    this.metadataStore = metadataStore;
     this.index = index;
     this.events = events;
     this.pages = pages;
@@ -168,7 +171,8 @@ public final class OrderSearch implements OrderProjection {
             + " WHERE workspace = ?1 AND shop_reference <> '' AND shop_reference = ?5";
       }
       if (metadata != null) {
-        return "order_metadata INDEXED BY by_metadata WHERE name = ?6 AND value = ?7";
+        return "order_metadata INDEXED BY by_metadata WHERE name = ?6 AND value = ?7"
+            + " UNION ALL SELECT order_id, position FROM order_changes WHERE order_id IN matching";
       }
       if (events.size() == 1) {
         return "order_events INDEXED BY by_event WHERE event = ?8 ->> 0";
@@ -216,6 +220,8 @@ public final class OrderSearch implements OrderProjection {
   private List<Row> selectRows(Filter filter, String after, int limit) {
     String since = Long.toString(filter.sinceMillis);
     Map.Entry<String, String> metadata = filter.metadata;
+    String matching =
+        metadata == null ? "[]" : metadataStore.findOrders(filter.workspace, metadata);
     return index.query(
         sql ->
             sql.list(
@@ -229,19 +235,27 @@ public final class OrderSearch implements OrderProjection {
                 metadata == null ? null : metadata.getKey(),
                 metadata == null ? null : metadata.getValue(),
                 filter.events.toString(),
-                limit));
+                limit,
+                matching));
   }
 
-  /** Walks one index in the order of the list, and checks every criterion on its rows. */
+  /**
+   * Walks one index in the order of the list, and checks every criterion on its rows. Only older
+   * orders have their metadata here; the others that match come from the index of personal data.
+   */
   private static String buildSql(String index) {
     return """
+    WITH matching AS (
+      SELECT orders.id FROM json_each(?10) named CROSS JOIN orders INDEXED BY by_reference
+      WHERE reference = substr(named.value, 1, instr(named.value, '/') - 1)
+        AND named.value = reference || '/' || placement_group)
     SELECT placement_group, reference, walked.position
     FROM (SELECT order_id, position FROM %s) walked
     CROSS JOIN orders ON id = walked.order_id
     CROSS JOIN order_changes changes ON changes.order_id = id
     WHERE orders.workspace = ?1 AND walked.position > ?2 AND changed_at >= ?3
       AND (?4 IS NULL OR state = ?4) AND (?5 IS NULL OR shop_reference = ?5)
-      AND (?6 IS NULL OR EXISTS (
+      AND (?6 IS NULL OR orders.id IN matching OR EXISTS (
         SELECT 1 FROM order_metadata WHERE order_id = orders.id AND name = ?6 AND value = ?7))
       AND (?8 = '[]' OR EXISTS (
         SELECT 1 FROM order_events

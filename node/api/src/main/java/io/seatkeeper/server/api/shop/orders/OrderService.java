@@ -50,15 +50,18 @@ public final class OrderService {
   private final EventDirectory events;
   private final EventArchive archive;
   private final CommandDispatcher dispatcher;
+  private final OrderMetadataStore metadata;
 
   private final OrderHooks hooks = new OrderHooks();
   private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
 
-  public OrderService(
+  OrderService(
       ShardRouter shards,
       EventDirectory events,
       EventArchive archive,
-      CommandDispatcher dispatcher) {
+      CommandDispatcher dispatcher,
+      OrderMetadataStore metadata) {
+    this.metadata = metadata;
     this.shards = shards;
     this.events = events;
     this.archive = archive;
@@ -74,6 +77,10 @@ public final class OrderService {
       EventMetadata event, OrderView order, OrderKeys keys, OrderMapper mapper, long logMillis) {
     /** Includes orders with a due or completed refund, whose buyers still get emails. */
     public boolean isBought() {
+      return isBought(order);
+    }
+
+    public static boolean isBought(OrderView order) {
       return switch (order.state()) {
         case CONFIRMED, CAPTURED, REFUND_DUE, REFUNDED -> true;
         case OPEN, FAILED, EXPIRED, CANCELLED, VOIDED -> false;
@@ -116,6 +123,19 @@ public final class OrderService {
 
   public OrderHooks hooks() {
     return hooks;
+  }
+
+  OrderMetadataStore metadata() {
+    return metadata;
+  }
+
+  /**
+   * A mapper for any view of orders.
+   *
+   * @param home the shard of the orders' events, unless they were deleted; null if unknown
+   */
+  OrderMapper mapper(@Nullable Shard home) {
+    return new OrderMapper(archive, home, metadata);
   }
 
   public EventDirectory events() {
@@ -275,9 +295,8 @@ public final class OrderService {
         if (shown != null) {
           CurrentApiKey.grantBuyerView();
         }
-        OrderMapper mapper = new OrderMapper(archive, null);
         return new AuthorisedOrder(
-            workspace, null, order, itsKeys, mapper, order.payByLogMillis(), secret);
+            workspace, null, order, itsKeys, mapper(null), order.payByLogMillis(), secret);
       }
     }
     return null;
@@ -310,11 +329,7 @@ public final class OrderService {
 
   private LoadedOrder toLoadedOrder(EventMetadata event, OrderView order) {
     return new LoadedOrder(
-        event,
-        order,
-        keysOf(event),
-        new OrderMapper(archive, event.shard()),
-        event.shard().logMillis());
+        event, order, keysOf(event), mapper(event.shard()), event.shard().logMillis());
   }
 
   public LoadedOrder find(EventMetadata event, String reference) {

@@ -33,7 +33,11 @@ public final class OrdersFeature extends ApiFeature {
       HoldTokenIssuer tokens) {
     orders =
         new OrderService(
-            context.shards(), context.events(), context.archive(), context.dispatcher());
+            context.shards(),
+            context.events(),
+            context.archive(),
+            context.dispatcher(),
+            new OrderMetadataStore(context.catalogue(), context.personalData(), context.time()));
     paymentOrders =
         new PaymentOrderAdapter(orders, context.restores(), context.homes(), codeValidator);
     ProviderPollTrigger trigger =
@@ -53,13 +57,8 @@ public final class OrdersFeature extends ApiFeature {
     addRoutes(new PurchaseEndpoint(holds, tokens, orders, opener, queueStatus).route());
     addRoutes(new OrderEndpoints(orders, opener, operations, queueStatus).routes());
     OrderPages pages =
-        new OrderPages(
-            context.catalogue(),
-            context.orderIndex(),
-            context.personalData(),
-            context.archive(),
-            orders);
-    orderSearch = new OrderSearch(context.orderIndex(), context.events(), pages);
+        new OrderPages(context.catalogue(), context.orderIndex(), context.personalData(), orders);
+    orderSearch = new OrderSearch(context.orderIndex(), context.events(), pages, orders.metadata());
     context.orderIndex().register(orderSearch);
     addRoutes(orderSearch.routes());
     addRoutes(

@@ -31,8 +31,10 @@ public final class DisputeBodies {
       String currency,
       String openedAt,
       @Nullable String answerBy,
-      @Nullable String method) {
-    static final KeptDispute NONE = new KeptDispute("", "", "", "", "", 0, "", "", null, null);
+      @Nullable String method,
+      @Nullable String closedAt) {
+    static final KeptDispute NONE =
+        new KeptDispute("", "", "", "", "", 0, "", "", null, null, null);
 
     boolean isClosed() {
       return state.equals("won") || state.equals("lost");

@@ -8,16 +8,19 @@ import io.seatkeeper.server.api.shop.payments.DisputeBodies.KeptDispute;
 import io.seatkeeper.server.payment.Dispute;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The disputes that the organiser has not won, by placement group. */
+/** The disputes by placement group. */
 final class DisputeIndex {
   private final DocumentStore<KeptDispute> documents;
   private final Map<DocumentKey, Group> groups = new HashMap<>();
-  private final Map<Group, Map<DocumentKey, String>> ordersByGroup = new HashMap<>();
+  private final Map<Group, Map<DocumentKey, KeptDispute>> byGroup = new HashMap<>();
   private final Set<DocumentKey> open = new HashSet<>();
   private @Nullable Cursor cursor;
 
@@ -27,9 +30,21 @@ final class DisputeIndex {
     this.documents = documents;
   }
 
+  /** The orders with a dispute that the organiser has not won. */
   synchronized Set<String> disputedOrders(String workspace, String group) {
+    return inGroup(workspace, group)
+        .filter(dispute -> !dispute.state().equals(DisputeStore.stateName(Dispute.State.WON)))
+        .map(KeptDispute::order)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  synchronized List<KeptDispute> disputesOf(String workspace, String group, String order) {
+    return inGroup(workspace, group).filter(dispute -> dispute.order().equals(order)).toList();
+  }
+
+  private Stream<KeptDispute> inGroup(String workspace, String group) {
     catchUp();
-    return Set.copyOf(ordersByGroup.getOrDefault(new Group(workspace, group), Map.of()).values());
+    return byGroup.getOrDefault(new Group(workspace, group), Map.of()).values().stream();
   }
 
   synchronized int countOpen() {
@@ -43,7 +58,7 @@ final class DisputeIndex {
 
   private void clear() {
     groups.clear();
-    ordersByGroup.clear();
+    byGroup.clear();
     open.clear();
   }
 
@@ -51,18 +66,18 @@ final class DisputeIndex {
     open.remove(key);
     Group before = groups.remove(key);
     if (before != null) {
-      ordersByGroup.computeIfPresent(
+      byGroup.computeIfPresent(
           before,
-          (_, orders) -> {
-            orders.remove(key);
-            return orders.isEmpty() ? null : orders;
+          (_, disputes) -> {
+            disputes.remove(key);
+            return disputes.isEmpty() ? null : disputes;
           });
     }
     KeptDispute dispute = stored.orElse(null);
-    if (dispute != null && !dispute.state().equals(DisputeStore.stateName(Dispute.State.WON))) {
+    if (dispute != null) {
       Group group = new Group(key.workspace(), EventDirectory.groupOf(dispute.event()));
       groups.put(key, group);
-      ordersByGroup.computeIfAbsent(group, _ -> new HashMap<>()).put(key, dispute.order());
+      byGroup.computeIfAbsent(group, _ -> new HashMap<>()).put(key, dispute);
       if (dispute.state().equals(DisputeStore.stateName(Dispute.State.OPEN))) {
         open.add(key);
       }

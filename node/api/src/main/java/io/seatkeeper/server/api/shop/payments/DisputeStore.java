@@ -162,6 +162,21 @@ public final class DisputeStore implements DisputeSink {
     return index.disputedOrders(workspace, group);
   }
 
+  /** The last time at which an order had an undecided dispute, which may be now; 0 for never. */
+  public long lastDisputedWallMillis(String workspace, String group, String order) {
+    return index.disputesOf(workspace, group, order).stream()
+        .mapToLong(
+            dispute -> {
+              String closedAt = dispute.closedAt();
+              if (!dispute.isClosed()) {
+                return time.millis();
+              }
+              return closedAt == null ? 0 : Instant.parse(closedAt).toEpochMilli();
+            })
+        .max()
+        .orElse(0);
+  }
+
   record LostDispute(OrderName order, Dispute dispute) {}
 
   /** Covers all workspaces. */
@@ -207,7 +222,10 @@ public final class DisputeStore implements DisputeSink {
       return;
     }
     Versioned<KeptDispute> before = documents.get(workspace, dispute.id());
-    KeptDispute now = toStored(order, dispute, methodOf(workspace, order, dispute.payment()));
+    String closedAt =
+        before.record().isClosed() ? before.record().closedAt() : time.instant().toString();
+    KeptDispute now =
+        toStored(order, dispute, methodOf(workspace, order, dispute.payment()), closedAt);
     boolean late = before.record().isClosed() && !dispute.state().isOver();
     if (!late && !before.record().equals(now)) {
       documents.store(workspace, dispute.id(), before.revision(), now);
@@ -236,7 +254,8 @@ public final class DisputeStore implements DisputeSink {
         .orElse(null);
   }
 
-  private static KeptDispute toStored(OrderName order, Dispute dispute, @Nullable String method) {
+  private static KeptDispute toStored(
+      OrderName order, Dispute dispute, @Nullable String method, @Nullable String closedAt) {
     Long answerBy = dispute.answerByMillis();
     return new KeptDispute(
         order.event(),
@@ -248,7 +267,8 @@ public final class DisputeStore implements DisputeSink {
         dispute.currency(),
         Instant.ofEpochMilli(dispute.openedMillis()).toString(),
         answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString(),
-        method);
+        method,
+        dispute.state().isOver() ? closedAt : null);
   }
 
   static String stateName(Dispute.State state) {

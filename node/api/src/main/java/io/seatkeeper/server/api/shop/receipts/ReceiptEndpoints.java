@@ -9,7 +9,9 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -123,10 +125,24 @@ public final class ReceiptEndpoints {
   private ApiResponse setRecipient(Exchange exchange) throws InterruptedException {
     NewRecipient body = exchange.body(NewRecipient.class);
     String order = OrderEndpoints.pathReference(exchange);
-    EventMetadata metadata = orders.findEvent(exchange, order);
-    orders.authorise(metadata, order, exchange, body.key());
-    LoadedOrder found = orders.find(metadata, order);
     String name = NormalizedText.stripInvisible(body.name());
+    Credential credential = exchange.credentialOrNull();
+    if (name.isEmpty() && body.key() == null && credential != null && credential.secret()) {
+      // An invoice outlives its event.
+      AuthorisedOrder shown = orders.findAuthorised(exchange, order);
+      recipients.erase(shown.workspace(), shown.order().group(), order);
+      return ApiResponse.empty(204);
+    }
+    EventMetadata metadata = orders.findEvent(exchange, order);
+    boolean secret = orders.authorise(metadata, order, exchange, body.key());
+    LoadedOrder found = orders.find(metadata, order);
+    if (!secret && recipients.findKept(metadata.workspace(), metadata.group(), order) != null) {
+      throw Problem.of(
+              ProblemCode.SECRET_KEY_NEEDED,
+              "This invoice is kept for the seller's books. Ask the seller to change its"
+                  + " recipient.")
+          .toException();
+    }
     if (name.isEmpty()) {
       recipients.erase(metadata.workspace(), metadata.group(), order);
     } else {

@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.ticketing.personaldata.KeptInvoice;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore.KeptRecipient;
@@ -117,6 +118,10 @@ public final class ReceiptService {
     KeptRecipient stored = recipients.find(workspace, order.group(), order.reference());
     if (stored != null) {
       return new Recipient(stored.name(), stored.address(), stored.vatNumber());
+    }
+    KeptInvoice kept = recipients.findKept(workspace, order.group(), order.reference());
+    if (kept != null) {
+      return new Recipient(kept.name(), kept.address(), kept.vatNumber());
     }
     PersonalDataStore.StoredBuyer buyer =
         personalData.buyer(workspace, order.group(), order.reference());

@@ -70,7 +70,14 @@ public final class WaitingContacts {
   }
 
   void erase(EventMetadata event, long entry) throws InterruptedException {
-    personalData.erase(event.workspace(), KIND, recordKey(event, entry));
+    PersonalDataRecord record =
+        personalData.record(event.workspace(), KIND, recordKey(event, entry));
+    if (record == null) {
+      // This node may not have the record yet.
+      personalData.erase(event.workspace(), KIND, recordKey(event, entry));
+    } else {
+      personalData.eraseOnRequest(List.of(record), List.of());
+    }
   }
 
   /** The ids of an event's contacts that match. */

@@ -188,6 +188,10 @@ class PersonCopyTest {
     succeeded(server.delete(buyer(shop, order)));
 
     assertThat(found("山田 soehne")).isEmpty();
+    String receipt = shop.path("/orders/" + order.order() + "/receipt");
+    assertThat(server.get(receipt).body()).contains("山田");
+    succeeded(server.put(recipient, "{\"name\":\"\"}"));
+    assertThat(succeeded(server.get(receipt)).body()).doesNotContain("山田");
   }
 
   private static void delete(TestShop shop, boolean forgotten) {

@@ -234,7 +234,7 @@ class ReceiptTest {
   }
 
   @Test
-  void shouldForgetARecipientWithTheBuyer() {
+  void shouldKeepAnInvoicesRecipientWhenTheBuyerIsErased() {
     TestShop shop = shop("forgotten", EUROPE);
     Opened order = shop.buy("Stalls-A-1");
     String path = shop.path("/orders/" + order.order());
@@ -242,9 +242,11 @@ class ReceiptTest {
     succeeded(server.put(path + "/buyer", "{\"name\":\"Ada\",\"mail\":\"ada@example.org\"}"));
     assertThat(receipts(shop, order).json("recipient").toString()).contains("Example Ltd");
 
-    succeeded(server.post("/v1/people/removal", "{\"mail\":\"ADA@example.org\"}"));
+    Response erased =
+        succeeded(server.post("/v1/people/removal", "{\"mail\":\"ADA@example.org\"}"));
 
-    assertThat(receipts(shop, order).json()).doesNotContainKey("recipient");
+    assertThat(erased.number("invoicesKept")).isEqualTo(1);
+    assertThat(receipts(shop, order).json("recipient").toString()).contains("Example Ltd");
   }
 
   @Test

@@ -1,0 +1,149 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
+import io.seatkeeper.server.ticketing.personaldata.Erasure;
+import io.seatkeeper.server.ticketing.personaldata.KeptInvoice;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats the erasures that other backups record, and the restored one lacks (ADR 0081). Record
+ * names are unique to an installation, so the backups of others change nothing.
+ */
+public final class LaterErasures {
+  private final List<Source> sources = new ArrayList<>();
+  private final List<String> notices = new ArrayList<>();
+
+  /**
+   * What matters of another backup.
+   *
+   * @param buyers the names of its buyers' records, which show whose backup it is
+   */
+  private record Source(
+      List<PersonalDataRecord> traces, Map<Name, PersonalDataRecord> invoices, Set<Name> buyers) {}
+
+  /** Takes the erasures of another backup into account. */
+  void add(PersonalDataView other) {
+    List<PersonalDataRecord> all = other.all();
+    List<PersonalDataRecord> traces = all.stream().filter(Erasure.KIND::matches).toList();
+    if (!traces.isEmpty()) {
+      sources.add(
+          new Source(
+              traces,
+              byName(all.stream().filter(KeptInvoice.KIND::matches).toList()),
+              all.stream()
+                  .filter(PersonalDataStore.ORDER::matches)
+                  .map(PersonalDataRecord::name)
+                  .collect(Collectors.toSet())));
+    }
+  }
+
+  /** Reports a backup that may record erasures, but could not be read. */
+  void addUnreadable(Path backup, String reason) {
+    notices.add(
+        "Erasures that only %s records are not repeated, because it could not be read: %s"
+            .formatted(backup, reason));
+  }
+
+  void repeat(OfflineCluster cluster) throws IOException {
+    cluster.notices.addAll(notices);
+    if (cluster.personalData().isEmpty()) {
+      return;
+    }
+    // Otherwise the first entry after the start would expire old buyers without a review.
+    cluster.apply(
+        NodeIdentity.PEOPLE, new SwitchBehaviour(VersionedFeature.RETENTION_REVIEW.sinceVersion()));
+    int erased = 0;
+    for (Source source : sources) {
+      erased += repeat(cluster, source);
+    }
+    if (erased > 0) {
+      cluster.notices.add(
+          "Records that were erased after the backup, and are erased again: " + erased + ".");
+    }
+  }
+
+  private static int repeat(OfflineCluster cluster, Source source) throws IOException {
+    Map<Name, PersonalDataRecord> restored = byName(cluster.personalData());
+    List<PersonalDataRecord> traces =
+        source.traces.stream().filter(trace -> isLater(trace, restored.get(trace.name()))).toList();
+    Set<Name> named = traces.stream().map(LaterErasures::erasedName).collect(Collectors.toSet());
+    Set<Name> erased = new TreeSet<>(restored.keySet());
+    erased.removeIf(name -> !named.contains(name) && !named.contains(confirmedName(name)));
+    if (erased.isEmpty() && Collections.disjoint(source.buyers, restored.keySet())) {
+      return 0;
+    }
+    for (Name name : erased) {
+      cluster.apply(
+          NodeIdentity.PEOPLE,
+          PersonalDataChange.erase(
+                  name.workspace(), name.kind(), name.key(), PersonalDataChange.ANY_REVISION)
+              .toCommand());
+    }
+    // The traces serve the next restore, after their own backup has expired.
+    for (PersonalDataRecord trace : traces) {
+      copy(cluster, trace);
+      Name name = erasedName(trace);
+      PersonalDataRecord invoice =
+          source.invoices.get(new Name(name.workspace(), KeptInvoice.KIND.name(), name.key()));
+      if (invoice != null) {
+        copy(cluster, invoice);
+      }
+    }
+    return erased.size();
+  }
+
+  /** Without a later trace, the restored record was stored after the erasure. */
+  private static boolean isLater(PersonalDataRecord trace, @Nullable PersonalDataRecord known) {
+    return known == null
+        || Erasure.KIND.parse(known).atWallMillis() < Erasure.KIND.parse(trace).atWallMillis();
+  }
+
+  private static Name erasedName(PersonalDataRecord trace) {
+    Erasure erasure = Erasure.KIND.parse(trace);
+    return new Name(trace.workspace(), erasure.kind(), erasure.key());
+  }
+
+  /** A consent that was pending in the backup has had another name since. */
+  private static Name confirmedName(Name name) {
+    return name.kind().equals(MarketingConsents.KIND.name())
+        ? new Name(name.workspace(), name.kind(), MarketingConsents.confirmedKey(name.key()))
+        : name;
+  }
+
+  private static void copy(OfflineCluster cluster, PersonalDataRecord record) throws IOException {
+    PersonalDataChange change =
+        new PersonalDataChange(
+            record.workspace(),
+            record.kind(),
+            record.key(),
+            PersonalDataChange.ANY_REVISION,
+            record.endsWallMillis(),
+            record.bytes());
+    if (cluster.tryApply(NodeIdentity.PEOPLE, change.toCommand()) instanceof Refused) {
+      cluster.notices.add(
+          "Personal data is at its limit, so invoices of erased buyers may lack their recipients.");
+    }
+  }
+
+  private static Map<Name, PersonalDataRecord> byName(List<PersonalDataRecord> records) {
+    return records.stream().collect(Collectors.toMap(PersonalDataRecord::name, record -> record));
+  }
+}

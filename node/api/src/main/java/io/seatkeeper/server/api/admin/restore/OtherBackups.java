@@ -1,0 +1,111 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import io.seatkeeper.replication.backup.BackupCondition;
+import io.seatkeeper.replication.backup.BackupDecryption;
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.FullBackup;
+import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.cluster.BackupManifest;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.storage.NodeIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The backups that may record later erasures than the one that is restored: the node's continuous
+ * backup, and those that lie beside the restored one.
+ *
+ * @param keys null if no private key was given
+ */
+public record OtherBackups(Path restored, @Nullable Keys keys) {
+
+  /**
+   * The means to read encrypted backups.
+   *
+   * @param scratch a private directory for the decrypted copies
+   */
+  public record Keys(Path identity, Path scratch) {}
+
+  /**
+   * Reads their erasures. One that cannot be read is reported, and does not stop the restore.
+   *
+   * @param configured the node's continuous backup; null for none
+   */
+  public LaterErasures readErasures(@Nullable BackupSettings configured, BackupCondition condition)
+      throws InterruptedException {
+    LaterErasures erasures = new LaterErasures();
+    Path own = restored.toAbsolutePath().normalize();
+    Set<Path> places = new LinkedHashSet<>(List.of(own));
+    if (configured != null) {
+      places.add(configured.folder().toAbsolutePath().normalize());
+    }
+    Path parent = Objects.requireNonNullElse(own.getParent(), own);
+    try {
+      DurableFiles.list(parent).stream()
+          .filter(place -> Files.isDirectory(place) && Files.isReadable(place))
+          .sorted()
+          .forEach(places::add);
+    } catch (IOException e) {
+      erasures.addUnreadable(parent, e.toString());
+    }
+    Set<Path> backups = new LinkedHashSet<>();
+    for (Path place : places) {
+      try {
+        backups.addAll(RestorePoint.clusterFolders(place));
+        if (!place.equals(own) && mayBeLaterFullBackup(place, condition)) {
+          backups.add(place);
+        }
+      } catch (IOException e) {
+        erasures.addUnreadable(place, e.toString());
+      }
+    }
+    for (Path backup : backups) {
+      try {
+        read(backup).forEach(erasures::add);
+      } catch (IOException | RuntimeException e) {
+        erasures.addUnreadable(backup, String.valueOf(e.getMessage()));
+      }
+    }
+    return erasures;
+  }
+
+  /** Copying makes a file younger, so one that is older than the restored data has nothing new. */
+  private boolean mayBeLaterFullBackup(Path place, BackupCondition condition) {
+    long end = condition.intactUntil().getOrDefault(NodeIdentity.PEOPLE, 0L);
+    long ownFile = BackupManifest.file(restored).toFile().lastModified();
+    Path manifest = BackupManifest.file(place);
+    return Files.isRegularFile(manifest)
+        && manifest.toFile().lastModified() >= (ownFile == 0 ? end : Math.min(end, ownFile));
+  }
+
+  private List<PersonalDataView> read(Path backup) throws IOException, InterruptedException {
+    if (!BackupDecryption.isNeeded(backup)) {
+      return readPlain(backup);
+    }
+    if (keys == null) {
+      throw new IOException("it is encrypted. Restore again with --identity FILE.");
+    }
+    Path plain = Files.createTempDirectory(keys.scratch, "backup");
+    try {
+      new BackupDecryption(keys.identity).copyPersonalData(backup, plain);
+      return readPlain(plain);
+    } finally {
+      DurableFiles.deleteTree(plain);
+    }
+  }
+
+  private static List<PersonalDataView> readPlain(Path backup)
+      throws IOException, InterruptedException {
+    return Files.exists(BackupManifest.file(backup))
+        ? Stream.ofNullable(new FullBackup(backup).personalData()).toList()
+        : RestorePoint.latestPersonalData(backup);
+  }
+}

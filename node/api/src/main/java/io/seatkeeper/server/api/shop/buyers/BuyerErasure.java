@@ -1,0 +1,46 @@
+package io.seatkeeper.server.api.shop.buyers;
+
+import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.ticketing.personaldata.KeptMetadata;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotten;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.List;
+
+/** Erases buyers on request. Issued invoices keep their recipients. */
+record BuyerErasure(PersonalDataStore personalData, InvoiceRetention invoices) {
+
+  /** Erases an order's buyer and metadata. */
+  void eraseOrder(String workspace, String group, String order) throws InterruptedException {
+    personalData.awaitLatest();
+    var _ = erase(personalData.orderRecords(workspace, group, order));
+  }
+
+  /**
+   * Erases what a buyer has entered. The shop's metadata stays, because a form may be sent empty
+   * before the shop has read it.
+   */
+  void clearDetails(String workspace, String group, String order) throws InterruptedException {
+    personalData.awaitLatest();
+    var _ =
+        erase(
+            personalData.orderRecords(workspace, group, order).stream()
+                .filter(record -> !KeptMetadata.KIND.matches(record))
+                .toList());
+  }
+
+  /** Erases all records about the person with an email address. */
+  Forgotten erasePerson(String workspace, String mail) throws InterruptedException {
+    personalData.awaitLatest();
+    personalData.fences().requireNoneIncoming();
+    Forgotten result = erase(personalData.index().recordsAbout(workspace, mail));
+    personalData.fences().requireNoneIncoming();
+    return result;
+  }
+
+  private Forgotten erase(List<PersonalDataRecord> records) throws InterruptedException {
+    List<PersonalDataChange> kept = invoices.keepAmong(records);
+    personalData.eraseOnRequest(records, kept);
+    return Forgotten.of(records.size(), kept.size());
+  }
+}
