@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -80,15 +81,30 @@ final class PeopleLogTest {
   @Test
   void shouldForgetARecordWhenItsTimeIsOver() {
     long end = time.millis() + 600_000;
-    change(PersonalDataChange.store("arena", "order", "K7", 0, end, "Ada".getBytes(UTF_8)));
+    change(PersonalDataChange.store("arena", "waiting", "K7", 0, end, "Ada".getBytes(UTF_8)));
     change(store("K8", 0, "Bob"));
+    BooleanSupplier kept =
+        () -> node.personalData().read(view -> view.record("arena", "waiting", "K7") != null);
 
-    assertThat(text("K7")).isEqualTo("Ada");
+    assertThat(kept.getAsBoolean()).isTrue();
     time.advance(Duration.ofMinutes(11));
 
-    Nodes.await("the record has gone", () -> text("K7") == null);
+    Nodes.await("the record has gone", () -> !kept.getAsBoolean());
 
     assertThat(text("K8")).isEqualTo("Bob");
+  }
+
+  @Test
+  void shouldKeepABuyerForAReviewWhenItsTimeIsOver() {
+    long end = time.millis() + 600_000;
+    change(PersonalDataChange.store("arena", "order", "K7", 0, end, "Ada".getBytes(UTF_8)));
+
+    time.advance(Duration.ofMinutes(11));
+    change(store("K8", 0, "Bob"));
+
+    List<PersonalDataRecord> due =
+        node.personalData().read(view -> view.dueForReview(time.millis()));
+    assertThat(due).extracting(PersonalDataRecord::key).containsExactly("K7");
   }
 
   @Test

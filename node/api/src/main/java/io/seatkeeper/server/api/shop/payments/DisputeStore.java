@@ -298,7 +298,8 @@ public final class DisputeStore implements DisputeSink {
     for (Map.Entry<String, Versioned<KeptDispute>> document :
         documents.list(workspace).entrySet()) {
       KeptDispute kept = document.getValue().record();
-      if (kept.isClosed() && kept.openedAt().compareTo(oldest) < 0) {
+      if (kept.isClosed()
+          && Objects.requireNonNullElse(kept.closedAt(), kept.openedAt()).compareTo(oldest) < 0) {
         documents.delete(workspace, document.getKey());
       }
     }

@@ -8,6 +8,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
@@ -135,6 +136,27 @@ class RedirectPaymentBooksTest {
     BANK.dispute(name);
 
     assertThat(server.get("/v1/disputes").body()).contains("iDEAL");
+  }
+
+  @Test
+  void shouldKeepABuyerUntilAPeriodAfterADispute() throws InterruptedException {
+    pay(ScriptedBank.QUICK);
+    server.advanceUntil(
+        "the tickets are sent", Duration.ofSeconds(1), () -> !post.emailsTo(address).isEmpty());
+    BANK.dispute(name, "du_long", Dispute.State.OPEN);
+    assertThat(addressAfter(200)).isEqualTo(address);
+    assertThat(addressAfter(10)).isEqualTo(address);
+
+    BANK.dispute(name, "du_long", Dispute.State.WON);
+
+    assertThat(addressAfter(29)).isEqualTo(address);
+    assertThat(addressAfter(2)).isEqualTo("");
+  }
+
+  private Object addressAfter(int days) {
+    server.advance(Duration.ofDays(days));
+    server.advance(Duration.ofMinutes(1));
+    return server.get(path("/buyer")).json("mail");
   }
 
   @Test

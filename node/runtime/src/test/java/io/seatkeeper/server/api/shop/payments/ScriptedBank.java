@@ -79,11 +79,13 @@ public final class ScriptedBank implements PaymentProvider {
   }
 
   void dispute(OrderName order) throws InterruptedException {
+    dispute(order, "du_1", Dispute.State.OPEN);
+  }
+
+  void dispute(OrderName order, String id, Dispute.State state) throws InterruptedException {
     for (PaymentNews listener : listeners) {
       listener.dispute(
-          order,
-          new Dispute(
-              "du_1", paymentOf(order), Dispute.State.OPEN, "fraudulent", 100, "EUR", 0, null));
+          order, new Dispute(id, paymentOf(order), state, "fraudulent", 100, "EUR", 0, null));
     }
   }
 
