@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ final class PersonalDataTable {
     hash -= record.hashTerm();
   }
 
-  private TreeSet<PersonalDataRecord> queueOf(PersonalDataRecord record) {
+  private NavigableSet<PersonalDataRecord> queueOf(PersonalDataRecord record) {
     return PersonalDataRecord.REVIEWED_KINDS.contains(record.kind()) ? toReview : ending;
   }
 
@@ -80,7 +81,7 @@ final class PersonalDataTable {
     return reviewing ? firstEnd(ending) : Math.min(firstEnd(ending), firstEnd(toReview));
   }
 
-  private static long firstEnd(TreeSet<PersonalDataRecord> queue) {
+  private static long firstEnd(NavigableSet<PersonalDataRecord> queue) {
     return queue.isEmpty() ? Long.MAX_VALUE : queue.first().endsWallMillis();
   }
 
