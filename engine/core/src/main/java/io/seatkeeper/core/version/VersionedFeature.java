@@ -169,7 +169,10 @@ public enum VersionedFeature {
   SEALED_SECRETS(31),
 
   /** An order's link and ticket codes can be withdrawn and reissued. */
-  ORDER_REISSUES(31);
+  ORDER_REISSUES(31),
+
+  /** An order's personal data is reviewed before it expires, and includes the order's metadata. */
+  RETENTION_REVIEW(31);
 
   private final int since;
 

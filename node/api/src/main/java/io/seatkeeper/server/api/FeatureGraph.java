@@ -221,7 +221,8 @@ final class FeatureGraph {
             checkout.checkoutGuard(),
             checkout.consents(),
             details.eventDetails(),
-            resale::resendTickets));
+            resale::resendTickets,
+            payments.disputes()));
 
     // The admin layer.
     cells = register(new CellsFeature(context, keys, StoredData.KINDS));

@@ -40,6 +40,7 @@ public final class ClusterRestore {
   private final Path dataDirectory;
   private final boolean quarantined;
   private final TimeSource time;
+  private final LaterErasures erasures;
   private @Nullable Report report;
 
   /**
@@ -65,7 +66,9 @@ public final class ClusterRestore {
       SealingKeys sealingKeys,
       Path dataDirectory,
       boolean quarantined,
-      TimeSource time) {
+      TimeSource time,
+      LaterErasures erasures) {
+    this.erasures = erasures;
     this.sealingKeys = sealingKeys;
     this.dataDirectory = dataDirectory;
     this.source = source;
@@ -87,8 +90,19 @@ public final class ClusterRestore {
       boolean quarantined,
       TimeSource time)
       throws IOException, InterruptedException {
-    ClusterRestore restore =
-        new ClusterRestore(source, sealingKeys, dataDirectory, quarantined, time);
+    return restore(source, sealingKeys, dataDirectory, quarantined, time, new LaterErasures());
+  }
+
+  /** The same, and repeats the erasures that other backups record. */
+  public static Report restore(
+      BackupSource source,
+      SealingKeys sealingKeys,
+      Path dataDirectory,
+      boolean quarantined,
+      TimeSource time,
+      LaterErasures erasures)
+      throws IOException, InterruptedException {
+    ClusterRestore restore = new ClusterRestore(source, sealingKeys, dataDirectory, quarantined, time, erasures);
     var _ = source.restore(dataDirectory, restore::finish);
     return Objects.requireNonNull(restore.report);
   }
@@ -112,6 +126,7 @@ public final class ClusterRestore {
       cluster.apply(log, new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR));
       cluster.apply(log, new StartReceiptSeries(series));
     }
+    erasures.repeat(cluster);
     // Neither may stop a restore: damage after the restore point may be its very reason.
     BackupContents end = null;
     ShardView latestCatalogue = cluster.catalogue();

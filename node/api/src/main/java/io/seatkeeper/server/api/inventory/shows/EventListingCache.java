@@ -1,7 +1,5 @@
 package io.seatkeeper.server.api.inventory.shows;
 
-import io.seatkeeper.systemtests.RunningCluster.Place;
-import io.seatkeeper.server.ticketing.page.EventListingSource.PricedListing;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.state.EventSale;

@@ -73,8 +73,9 @@ public final class BuyerEndpoints {
   private final CheckoutGuard checkoutGuard;
   private final MarketingConsents consents;
   private final OrderReissuer reissuer;
+  private final BuyerErasure erasure;
 
-  public BuyerEndpoints(
+  BuyerEndpoints(
       OrderService orders,
       PersonalDataStore personalData,
       BuyerRetentionPolicy retention,
@@ -83,8 +84,10 @@ public final class BuyerEndpoints {
       CheckoutGuard checkoutGuard,
       MarketingConsents consents,
       MailGuard mailGuard,
-      OrderReissuer reissuer) {
+      OrderReissuer reissuer,
+      BuyerErasure erasure) {
     this.reissuer = reissuer;
+    this.erasure = erasure;
     this.orders = orders;
     this.personalData = personalData;
     this.retention = retention;
@@ -175,8 +178,7 @@ public final class BuyerEndpoints {
   }
 
   private boolean isStored(BuyerLocation location, String order) {
-    return personalData.buyer(location.workspace, location.group, order) != null
-        || recipients.find(location.workspace, location.group, order) != null;
+    return !personalData.orderRecords(location.workspace, location.group, order).isEmpty();
   }
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
@@ -244,7 +246,8 @@ public final class BuyerEndpoints {
             body,
             before == null || anonymous ? CheckoutRecord.NONE : before.buyer().checkoutOrNone());
     if (anonymous && checkout.equals(CheckoutRecord.NONE)) {
-      eraseBuyer(BuyerLocation.of(event), order);
+      eraseLinkedRecords(BuyerLocation.of(event), order);
+      erasure.clearDetails(event.workspace(), event.group(), order);
       return false;
     }
     boolean bought = found.isBought();
@@ -296,18 +299,18 @@ public final class BuyerEndpoints {
     if (!isStored(location, order)) {
       orders.find(WorkspaceScope.of(location.workspace), location.event, order);
     }
-    eraseBuyer(location, order);
+    eraseLinkedRecords(location, order);
+    erasure.eraseOrder(location.workspace, location.group, order);
     return ApiResponse.empty(204);
   }
 
-  private void eraseBuyer(BuyerLocation location, String order) throws InterruptedException {
+  private void eraseLinkedRecords(BuyerLocation location, String order)
+      throws InterruptedException {
     StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
     if (kept != null) {
       reissuer.beforeErasure(location.workspace, kept);
       checkoutGuard.erasePurchases(location.workspace, order, kept.buyer().mail());
     }
-    personalData.eraseBuyer(location.workspace, location.group, order);
-    recipients.erase(location.workspace, location.group, order);
     consents.erase(location.workspace, location.group, order);
   }
 
@@ -335,8 +338,7 @@ public final class BuyerEndpoints {
     for (StoredBuyer buyer : personalData.index().buyersWithAddress(workspace, mail)) {
       reissuer.beforeErasure(workspace, buyer);
     }
-    int records = personalData.eraseByAddress(workspace, mail);
-    return ApiResponse.json(200, new Forgotten(records));
+    return ApiResponse.json(200, erasure.erasePerson(workspace, mail));
   }
 
   private ApiResponse readRetentionRule(Exchange exchange) {
@@ -345,8 +347,7 @@ public final class BuyerEndpoints {
 
   private ApiResponse setRetentionRule(Exchange exchange) throws InterruptedException {
     KeepingRule rule = exchange.body(KeepingRule.class);
-    retention.setRule(exchange.credential().workspace(), rule);
-    return ApiResponse.json(200, rule);
+    return ApiResponse.json(200, retention.setRule(exchange.credential().workspace(), rule));
   }
 
   private KeptBuyer readBuyer(Exchange exchange, BuyerLocation location, String order) {

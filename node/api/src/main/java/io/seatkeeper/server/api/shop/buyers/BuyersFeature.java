@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -30,10 +31,15 @@ public final class BuyersFeature extends ApiFeature {
       CheckoutGuard checkoutGuard,
       MarketingConsents consents,
       EventDetailsStore eventDetails,
-      EndedKeyTask.Recipients recipients) {
+      EndedKeyTask.Recipients recipients,
+      DisputeStore disputes) {
     PersonalDataStore personalData = context.personalData();
     OrderReissuer reissuer = new OrderReissuer(orders, personalData, notifications, context.time());
     schedule(new EndedKeyTask(context, orders, reissuer, recipients, eventDetails)::start);
+    InvoiceRetention invoices =
+        new InvoiceRetention(personalData, retention, context.orderIndex(), context.archive());
+    OpenClaims claims =
+        new OpenClaims(retention, disputes, context.restores().laterSales(), context.time());
     BuyerEndpoints buyers =
         new BuyerEndpoints(
             orders,
@@ -44,7 +50,8 @@ public final class BuyersFeature extends ApiFeature {
             checkoutGuard,
             consents,
             mailGuard,
-            reissuer);
+            reissuer,
+            new BuyerErasure(personalData, invoices));
     addRoutes(buyers.routes());
     checkoutGuard.setBuyerWriter(buyers::update);
     addRoutes(new EmailVerificationEndpoint(orders, personalData, notifications).route());
@@ -61,9 +68,24 @@ public final class BuyersFeature extends ApiFeature {
                 personalData,
                 retention,
                 checkoutGuard,
+                claims,
+                invoices,
+                new ShorterRetention(
+                    personalData, retention, context.events(), context.archive(), context.time()),
                 context.time(),
                 context.cells().moves(),
                 context.background())
+            ::start);
+    schedule(
+        new RetentionReview(
+                context.shards(),
+                context.orderIndex(),
+                personalData,
+                retention,
+                claims,
+                invoices,
+                context.background(),
+                context.time())
             ::start);
   }
 }

@@ -141,6 +141,7 @@ public final class OrderOpener {
     OrderCode code = known == null ? promoCode.get() : known;
     for (int attempt = 0; ; attempt++) {
       OrderKeys.OrderIds naming = deriveIds(event, named, attempt);
+      ShopNote note = orderService.metadata().detach(event, naming.reference(), spec.note);
       Reply reply =
           sender.send(
               naming.reference(),
@@ -155,7 +156,7 @@ public final class OrderOpener {
                       caller,
                       code,
                       spec.withoutFees,
-                      spec.note));
+                      note));
       if (!(reply.outcome() instanceof Refused refused)) {
         return reply;
       }

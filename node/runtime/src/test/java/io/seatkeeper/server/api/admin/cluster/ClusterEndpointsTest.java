@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.admin.cluster;
 
-import io.seatkeeper.replication.backup.LogBackupFolder.State;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
