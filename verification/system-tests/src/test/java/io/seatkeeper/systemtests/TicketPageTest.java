@@ -39,7 +39,7 @@ class TicketPageTest {
     static Paid of(String objects) {
       Show show = pages.show("'purchaseLimit':20");
       String url = show.orderUrl(objects);
-      String order = url.replaceFirst(".*/o/[^/]+/", "").replaceFirst("\\?.*", "");
+      String order = url.replaceFirst(".*/o/[^/]+/", "").replaceFirst("#.*", "");
       show.post("/orders/" + order + "/payment", "{'card':{'number':'4242424242424242'}}");
       return new Paid(show, order, url);
     }

@@ -18,8 +18,8 @@ import io.seatkeeper.core.command.OrderCommand.ExtendReservation;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.order.OrderAnnotations;
-import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.TicketHistory;
 

@@ -1,7 +1,6 @@
 package io.seatkeeper.core.command;
 
 import io.seatkeeper.core.command.Command.HoldCommand;
-import io.seatkeeper.core.order.OrderLink;
 import java.util.List;
 
 /** Idempotent commands about one order. {@code docs/adr/0014} describes the order states. */

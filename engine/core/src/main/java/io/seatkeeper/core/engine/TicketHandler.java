@@ -4,7 +4,7 @@ import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.ChangeTicket;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
-import io.seatkeeper.core.order.OrderLink;
+import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Outcome;

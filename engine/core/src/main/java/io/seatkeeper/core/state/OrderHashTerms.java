@@ -1,13 +1,13 @@
 package io.seatkeeper.core.state;
 
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
+import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.hash.OutcomeHash;
 import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.order.OrderLink;
 import java.util.List;
 
 /** The term that an order adds to the {@link StateHash}. */

@@ -1,10 +1,10 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.outcome.OrderState;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,8 +3,8 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import java.util.HashSet;
 import java.util.HexFormat;

@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.shop.orders;
 
 import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
 import static io.seatkeeper.core.command.KeyRole.READER;
-import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.OPTIONAL;
 import static io.seatkeeper.server.route.RouteAccess.PUBLIC;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
@@ -33,7 +32,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 
 /** The buyer's endpoints for orders: open one with a hold token, read it, or cancel it. */
 public final class OrderEndpoints {
@@ -71,7 +69,8 @@ public final class OrderEndpoints {
             .query("key")
             .returning(200, Order.class)
             .handle(this::read),
-        Route.get("/v1/events/{event}/orders/{order}/result", ORDER, OPEN)
+        Route.get("/v1/events/{event}/orders/{order}/result", ORDER, OPTIONAL)
+            .allowing(READER, BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
             .query("key")
             .returning(200, PaymentResult.class)
@@ -112,8 +111,21 @@ public final class OrderEndpoints {
 
   private ApiResponse readResult(Exchange exchange) {
     String reference = pathReference(exchange);
+    String token = exchange.linkKey();
+    Order order =
+        token == null
+            ? orderService.readOrderBody(exchange, reference)
+            : findByReturnToken(exchange, reference, token).toBody(exchange, false);
+    operations.refreshPayment(order);
+    return ApiResponse.json(
+        200,
+        new PaymentResult(
+            order.order(), order.event(), order.eventName(), order.state(), order.paymentMethod()));
+  }
+
+  private OrderService.LoadedOrder findByReturnToken(
+      Exchange exchange, String reference, String token) {
     EventMetadata event = orderService.findEvent(exchange, reference);
-    String token = Objects.requireNonNullElse(exchange.linkKey(), "");
     OrderService.LoadedOrder found =
         orderService.keysOf(event).isReturnToken(event.group(), reference, token)
             ? orderService.find(event, reference)
@@ -127,12 +139,7 @@ public final class OrderEndpoints {
           .withField("key")
           .toException();
     }
-    Order order = found.toBody(exchange, false);
-    operations.refreshPayment(order);
-    return ApiResponse.json(
-        200,
-        new PaymentResult(
-            order.order(), order.event(), order.eventName(), order.state(), order.paymentMethod()));
+    return found;
   }
 
   private ApiResponse cancel(Exchange exchange) throws InterruptedException {

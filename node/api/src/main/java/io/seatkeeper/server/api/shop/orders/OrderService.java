@@ -5,9 +5,9 @@ import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allow
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
+import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;

@@ -59,9 +59,10 @@ class FreeOrderMailTest {
     return order;
   }
 
+  /** Uses the order's current key, because a changed address replaces it. */
   private static void say(TestShop shop, Opened order, String name, String mail) {
-    String buyer =
-        "{\"name\":\"%s\",\"mail\":\"%s\",\"key\":\"%s\"}".formatted(name, mail, order.key());
+    Object key = shop.getAsShop(order).json("key");
+    String buyer = "{\"name\":\"%s\",\"mail\":\"%s\",\"key\":\"%s\"}".formatted(name, mail, key);
     TestServer node = shop.server();
     succeeded(node.send("PUT", buyerOf(shop, order), node.publicKey(), buyer, Map.of()));
   }

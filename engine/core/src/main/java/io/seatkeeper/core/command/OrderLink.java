@@ -1,4 +1,4 @@
-package io.seatkeeper.core.order;
+package io.seatkeeper.core.command;
 
 /**
  * Which of an order's links and ticket codes are valid.
