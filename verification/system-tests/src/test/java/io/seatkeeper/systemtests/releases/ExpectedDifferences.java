@@ -43,7 +43,7 @@ final class ExpectedDifferences {
     int version = manifest.version();
     allowTimeToPass();
     // Links have their key in the fragment since feature version 31.
-    allow(".*/(link|url)", d -> then(d).replace("?key=", "#key=").equals(now(d)));
+    allow(".*/(link|url)", d -> withKeyInFragment(d).equals(now(d)));
     if (history != History.OPENED) {
       allowRestore();
     }
@@ -114,7 +114,11 @@ final class ExpectedDifferences {
     // Links use mail.pages instead of the address of the request.
     allow(
         ".*/url|.*/codes\\.csv#/\\d+",
-        d -> now(d).equals(then(d).replaceFirst("http://127.0.0.1:\\d+", SavedInstallation.PAGES)));
+        d ->
+            now(d)
+                .equals(
+                    withKeyInFragment(d)
+                        .replaceFirst("http://127.0.0.1:\\d+", SavedInstallation.PAGES)));
     // Receipts spell out the row and the seat.
     allow(
         ".*/receipt\\.pdf#/\\d+",
@@ -233,6 +237,10 @@ final class ExpectedDifferences {
 
   private static String then(Difference difference) {
     return String.valueOf(difference.then());
+  }
+
+  private static String withKeyInFragment(Difference link) {
+    return then(link).replace("?key=", "#key=");
   }
 
   private static String now(Difference difference) {
