@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.HoldCommand;
 import io.seatkeeper.core.command.Command.SetTokenDeadline;
+import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ProlongOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPaymentAttempt;
@@ -76,6 +77,7 @@ final class DeadlineInvariant {
         && !applied.repeated()
         && switch (request.command()) {
           case RecordPaymentAttempt attempt -> attempt.order().equals(reference);
+          case AdvanceOrderLink advance -> advance.order().equals(reference);
           case Command.RestoreBookings restore ->
               restore.orders().stream()
                   .map(restored -> OrderCodec.decode(restored.order()))

@@ -1,5 +1,6 @@
 package io.seatkeeper.simulation.check;
 
+import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.ApplyResult;
@@ -230,7 +231,9 @@ final class IdempotencyInvariant {
     return applied.changes().stream()
         .anyMatch(
             change ->
-                change instanceof Change.OrderChanged order && order.state() != OrderState.EXPIRED);
+                change instanceof Change.OrderChanged order
+                    && (order.state() != OrderState.EXPIRED
+                        || order.action() != TicketAction.NONE));
   }
 
   /**
