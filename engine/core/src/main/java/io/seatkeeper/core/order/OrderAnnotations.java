@@ -1,7 +1,7 @@
 package io.seatkeeper.core.order;
 
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
-import io.seatkeeper.core.command.OrderLink;
 import java.util.ArrayList;
 import java.util.List;
 

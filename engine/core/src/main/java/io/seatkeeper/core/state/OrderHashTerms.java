@@ -1,7 +1,7 @@
 package io.seatkeeper.core.state;
 
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
-import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.hash.OutcomeHash;
 import io.seatkeeper.core.hash.StateHash;
 import io.seatkeeper.core.order.OrderAnnotations;

@@ -1,6 +1,6 @@
 package io.seatkeeper.core.state;
 
-import io.seatkeeper.core.command.OrderLink;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderCorrectionHistory;
 import io.seatkeeper.core.order.OrderLedger;

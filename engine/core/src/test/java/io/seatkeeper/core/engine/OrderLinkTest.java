@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
-import io.seatkeeper.core.command.OrderLink;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.version.VersionedFeature;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,7 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.core.command.OrderLink;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.text.NormalizedText;

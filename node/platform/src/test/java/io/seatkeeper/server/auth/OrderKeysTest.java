@@ -3,7 +3,7 @@ package io.seatkeeper.server.auth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.command.OrderLink;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.wire;
 
-import io.seatkeeper.core.command.OrderLink;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.http.TestServer;

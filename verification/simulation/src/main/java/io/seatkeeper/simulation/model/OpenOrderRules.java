@@ -2,9 +2,9 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
-import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.RevokeKey;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
-import io.seatkeeper.core.command.OrderLink;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;

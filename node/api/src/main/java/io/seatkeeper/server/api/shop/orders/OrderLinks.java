@@ -1,7 +1,7 @@
 package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
-import io.seatkeeper.core.command.OrderLink;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;

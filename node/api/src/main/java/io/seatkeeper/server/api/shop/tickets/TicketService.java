@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.shop.tickets;
 
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
-import io.seatkeeper.core.command.OrderLink;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Rejection;
