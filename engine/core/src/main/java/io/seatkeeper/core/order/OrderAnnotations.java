@@ -1,5 +1,6 @@
 package io.seatkeeper.core.order;
 
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import java.util.ArrayList;
 import java.util.List;

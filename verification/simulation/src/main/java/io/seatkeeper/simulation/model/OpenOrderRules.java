@@ -2,13 +2,13 @@ package io.seatkeeper.simulation.model;
 
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
+import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.OrderAnnotations;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
-import io.seatkeeper.core.order.OrderLink;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.outcome.OrderState;

@@ -11,6 +11,7 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.keys.SealingKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -177,7 +178,7 @@ class ErasureAfterRestoreTest {
         new OtherBackups(old, null).readErasures(continuous, source.condition());
     ClusterRestore.Report report =
         ClusterRestore.restore(
-            source, config().node().dataDirectory(), quarantined, time, erasures);
+            source, SealingKeys.NONE, config().node().dataDirectory(), quarantined, time, erasures);
     server = server.joinedBy(config());
     server.awaitPersonalData();
     return report;
