@@ -1,6 +1,5 @@
 package io.seatkeeper.systemtests;
 
-import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
@@ -14,6 +13,7 @@ import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.http.ApiClient;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import java.io.IOException;
@@ -106,7 +106,8 @@ final class RunningServer implements AutoCloseable {
     stop();
     SealingKeys saved = SealingKeys.read(dataDirectory.resolve(SealingKeys.FILE));
     DurableFiles.deleteTree(dataDirectory);
-    var _ = ClusterRestore.restore(RestorePoint.find(backups, point), saved, dataDirectory, true, time);
+    var _ =
+        ClusterRestore.restore(RestorePoint.find(backups, point), saved, dataDirectory, true, time);
     startAgain();
   }
 

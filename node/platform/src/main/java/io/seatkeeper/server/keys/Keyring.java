@@ -3,9 +3,9 @@ package io.seatkeeper.server.keys;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.problem.Problem;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import io.seatkeeper.server.keys.SealingKeys;

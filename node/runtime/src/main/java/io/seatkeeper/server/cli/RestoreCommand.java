@@ -61,7 +61,9 @@ final class RestoreCommand extends AdminCommand.Subcommand {
           }
           BackupInput.printCoverage(condition, System.out);
           LaterErasures erasures = backup.readErasures(configuration().backup(), condition);
-          printReport(ClusterRestore.restore(source, backup.sealingKeys(), data, quarantine, TIME, erasures));
+          printReport(
+              ClusterRestore.restore(
+                  source, backup.sealingKeys(), data, quarantine, TIME, erasures));
           return ExitCode.OK;
         });
   }

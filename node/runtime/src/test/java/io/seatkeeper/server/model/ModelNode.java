@@ -1,6 +1,5 @@
 package io.seatkeeper.server.model;
 
-import io.seatkeeper.server.http.SavedKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +19,7 @@ import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
@@ -360,7 +360,8 @@ final class ModelNode implements AutoCloseable {
       Path backup = backupOf(node);
       Path data = backup.resolveSibling("from-" + backup.getFileName());
       var _ =
-          ClusterRestore.restore(RestorePoint.find(backup, wallMillis), SavedKeys.of(node), data, true, node.time());
+          ClusterRestore.restore(
+              RestorePoint.find(backup, wallMillis), SavedKeys.of(node), data, true, node.time());
       return node.joinedBy(config.apply(data), payments);
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException("the restore failed", e);

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.model;
 
-import io.seatkeeper.server.keys.SealingKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -20,6 +19,7 @@ import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;

@@ -1,6 +1,5 @@
 package io.seatkeeper.systemtests.releases;
 
-import io.seatkeeper.server.keys.SealingKeys;
 import static io.seatkeeper.systemtests.releases.SavedInstallation.STRIPE_PUBLISHABLE;
 import static io.seatkeeper.systemtests.releases.SavedInstallation.STRIPE_SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,6 +24,7 @@ import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
@@ -104,7 +104,8 @@ final class OpenedInstallation implements AutoCloseable {
       assertThat(source.condition().damage()).isEmpty();
       assertThat(source.condition().losses()).isEmpty();
       ClusterRestore.Report report =
-          ClusterRestore.restore(source, SealingKeys.NONE, node.getValue().dataDirectory(), true, time);
+          ClusterRestore.restore(
+              source, SealingKeys.NONE, node.getValue().dataDirectory(), true, time);
       assertThat(report.complete()).as("%s", report.notices()).isTrue();
     }
     start();

@@ -1,14 +1,12 @@
 package io.seatkeeper.server.api.admin.drafts;
 
-import io.seatkeeper.server.keys.Keyring;
-import io.seatkeeper.server.keys.SigningKeys;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Hmac;
-import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.keys.SigningKeys;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,7 +24,8 @@ public record PreviewTokens(Keyring keyring, TimeSource time) {
   /** May block. */
   Token issue(EventMetadata event) {
     long expirySeconds = time.millis() / 1000 + LIFETIME.toSeconds();
-    return new Token(sign(keysOf(event).current(), event, expirySeconds), Instant.ofEpochSecond(expirySeconds));
+    return new Token(
+        sign(keysOf(event).current(), event, expirySeconds), Instant.ofEpochSecond(expirySeconds));
   }
 
   /** May block. */
@@ -37,8 +36,10 @@ public record PreviewTokens(Keyring keyring, TimeSource time) {
     }
     long expirySeconds = Long.parseLong(parts.group(1));
     return time.millis() / 1000 < expirySeconds
-        && keysOf(event).accepted(LIFETIME).map(key -> sign(key, event, expirySeconds))
-   .anyMatch(right -> MessageDigest.isEqual(text.getBytes(UTF_8), right.getBytes(UTF_8)));
+        && keysOf(event)
+            .accepted(LIFETIME)
+            .map(key -> sign(key, event, expirySeconds))
+            .anyMatch(right -> MessageDigest.isEqual(text.getBytes(UTF_8), right.getBytes(UTF_8)));
   }
 
   private SigningKeys keysOf(EventMetadata event) {

@@ -102,7 +102,8 @@ public final class ClusterRestore {
       TimeSource time,
       LaterErasures erasures)
       throws IOException, InterruptedException {
-    ClusterRestore restore = new ClusterRestore(source, sealingKeys, dataDirectory, quarantined, time, erasures);
+    ClusterRestore restore =
+        new ClusterRestore(source, sealingKeys, dataDirectory, quarantined, time, erasures);
     var _ = source.restore(dataDirectory, restore::finish);
     return Objects.requireNonNull(restore.report);
   }

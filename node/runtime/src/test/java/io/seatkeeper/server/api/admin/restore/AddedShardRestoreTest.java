@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import io.seatkeeper.server.keys.SealingKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +12,7 @@ import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -125,7 +125,11 @@ class AddedShardRestoreTest {
 
     Path data = directory.resolve("standalone");
     ClusterRestore.restore(
-        new FullBackup(directory.resolve("full")), SealingKeys.NONE, data, false, scene.server.time());
+        new FullBackup(directory.resolve("full")),
+        SealingKeys.NONE,
+        data,
+        false,
+        scene.server.time());
 
     try (TestServer restored = scene.server.joinedBy(TestServer.config(data))) {
       assertThat(scene.gala.on(restored).state(order)).isEqualTo("captured");

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import io.seatkeeper.server.keys.SealingKeys;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +18,7 @@ import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,7 +158,8 @@ class BackupDamageTest {
           .hasMessageContaining("The log people is damaged");
       RestorePoint accepted = RestorePoint.find(folder, null, true);
       assertThat(
-              ClusterRestore.restore(accepted, SealingKeys.NONE, root.resolve("accepted"), true, TimeSource.SYSTEM)
+              ClusterRestore.restore(
+                      accepted, SealingKeys.NONE, root.resolve("accepted"), true, TimeSource.SYSTEM)
                   .complete())
           .isFalse();
     }

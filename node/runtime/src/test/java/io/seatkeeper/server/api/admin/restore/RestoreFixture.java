@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.admin.restore;
 
-import io.seatkeeper.server.http.SavedKeys;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 
 import io.seatkeeper.replication.ClusterConfig;
@@ -11,6 +10,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
@@ -90,7 +90,8 @@ final class RestoreFixture implements AutoCloseable {
     String data = "restored-" + ++restores;
     RestorePoint source = RestorePoint.find(directory.resolve("backup"), point);
     ClusterRestore.Report report =
-        ClusterRestore.restore(source, SavedKeys.of(server), directory.resolve(data), quarantined, time);
+        ClusterRestore.restore(
+            source, SavedKeys.of(server), directory.resolve(data), quarantined, time);
     server = server.joinedBy(config(data));
     server.awaitPersonalData();
     gala = gala.on(server);
