@@ -151,13 +151,23 @@ final class PlanLabelSeries {
       boolean isIntruder =
           opposite != null && opposite.text().equals(cell.text()) && isBetweenSeats(numbers, at);
       boolean isPair = cell.touches(next) && (beyond == null || !next.touches(beyond));
-      boolean keepsStep =
-          beyond != null && beyond.number() - next.number() == next.number() - cell.number();
+      boolean keepsStep = beyond != null && haveEqualSteps(cell, next, beyond);
       if (!isIntruder && (isPair || keepsStep || cell.number() == next.number())) {
         return true;
       }
     }
     return false;
+  }
+
+  /** Many venues have no seat 13, so 11 12 14 and 12 14 15 count evenly too. */
+  private static boolean haveEqualSteps(Cell first, Cell second, Cell third) {
+    return third.number() - second.number() == second.number() - first.number()
+        || (first.touches(second)
+            && without13(third) - without13(second) == without13(second) - without13(first));
+  }
+
+  private static int without13(Cell cell) {
+    return cell.number() > 13 ? cell.number() - 1 : cell.number();
   }
 
   /** Whether the two numbers on each side of a number form one sequence without it. */

@@ -166,6 +166,22 @@ class PlanLabelsTest {
   }
 
   @Test
+  void shouldNotTakeLastSeatsForLabelsInRowsWithoutASeat13() {
+    Success plan =
+        imported(
+            """
+            A,1,2,3,4,5,6,7,8,,9,10,11,12,14,,,,13
+            B,,1,2,3,4,5,6,7,,8,9,10,11,12,14,15,,14
+            C,,1,2,3,4,5,6,7,,8,9,10,11,12,14,,,13
+            D,,,1,2,3,4,5,6,,7,8,9,10,11,12,14,,13
+            """);
+
+    assertThat(Lists.runs(plan.venue()).stream().flatMap(List::stream))
+        .contains("B-15", "D-14")
+        .hasSize(13 + 14 + 13 + 13);
+  }
+
+  @Test
   void shouldFindLabelsBehindSectionsThatRepeatTheirSeatNumbers() {
     assertThat(Lists.neighbours(imported("Left,,,,Right/1,2,3,,1,2,3,,5/1,2,3,,1,2,3,4,,6")))
         .isEqualTo("Left-5 1 2 3 | Left-6 1 2 3 | Right-5 1 2 3 | Right-6 1 2 3 4");
