@@ -42,7 +42,10 @@ import java.util.stream.Stream;
 final class PlaceColumnHints {
   private static final SheetRow NO_ROW = new SheetRow(0, List.of());
 
-  /** Entrances are often named after sections, and lead to others too. */
+  /**
+   * Entrances are often named after sections, and lead to others too. So they count only where they
+   * help to find more places.
+   */
   private static final Pattern ENTRANCES =
       Pattern.compile("entrance|doors?$|gates?$|eingang|einlass|porte$|puerta|ingresso");
 
@@ -106,6 +109,7 @@ final class PlaceColumnHints {
       for (int column : candidates.getOrDefault(kind, List.of())) {
         if (!found.containsValue(kind)
             && !found.containsKey(column)
+            && !isEntrance(review, column)
             && sample.contradicts(review.profile(column), kind, best)) {
           found.put(column, kind);
         }
@@ -164,6 +168,8 @@ final class PlaceColumnHints {
                 && ascending.computeIfAbsent(column, _ -> ascends(review.lines(), column));
     Comparator<PlaceTrial> byFit =
         Comparator.comparingInt(PlaceTrial::placedRows)
+            .thenComparing(
+                trial -> trial.columns().keySet().stream().noneMatch(at -> isEntrance(review, at)))
             .thenComparing(trial -> !seatsAllOnOne(review, trial))
             .thenComparing(PlaceTrial.BY_FIT);
     PlaceTrial best = trials.stream().max(byFit).orElse(asRead);
@@ -176,6 +182,10 @@ final class PlaceColumnHints {
     return chosen.placedRows() < asRead.placedRows() || chosen.places().equals(asRead.places())
         ? asRead
         : chosen;
+  }
+
+  static boolean isEntrance(ColumnReview review, int column) {
+    return review.profile(column).headingHas(ENTRANCES);
   }
 
   private static boolean seatsAllOnOne(ColumnReview review, PlaceTrial trial) {
@@ -225,7 +235,6 @@ final class PlaceColumnHints {
             kind,
             columnsOf(review, "")
                 .filter(column -> !QuantityHints.isMeasure(review.profile(column)))
-                .filter(column -> !review.profile(column).headingHas(ENTRANCES))
                 .filter(column -> fits(kind, review.profile(column)))
                 .boxed()
                 .toList());

@@ -41,7 +41,7 @@ final class SeatBlockHints {
   /**
    * Many numbers would make blocks, such as an age, so a last seat must either complete a column
    * headed as the first seat, or directly follow an unknown one. Unknown blocks that begin at
-   * different seats hardly all end at the same one.
+   * different seats hardly all end at the same one, and ranges have their own ends.
    */
   private PlaceTrial withLastSeat(PlaceTrial single, List<Integer> candidates) {
     boolean beginAlike =
@@ -50,17 +50,34 @@ final class SeatBlockHints {
             .allMatch(column -> review.profile(column.getKey()).isConstant());
     return candidates.stream()
         .filter(column -> !single.columns().containsKey(column))
+        .filter(column -> !PlaceColumnHints.isEntrance(review, column) && !isLineNumber(column))
         .filter(
             column ->
                 read.containsValue(FIRST_SEAT)
                     || (single.columns().get(column - 1) == SEAT
                         && !read.containsValue(SEAT)
+                        && !single.hasRanges()
                         && (beginAlike || !review.profile(column).isConstant())))
         .map(column -> sample.trial(PlaceColumnHints.with(single.columns(), column, LAST_SEAT)))
         .filter(blocks -> fitsNearlyAsWell(blocks, single))
         .filter(blocks -> !blocks.places().equals(single.places()))
         .max(PlaceTrial.BY_FIT)
+        .filter(blocks -> !hasBetterQuantity(single, blocks))
         .orElse(single);
+  }
+
+  private boolean hasBetterQuantity(PlaceTrial single, PlaceTrial blocks) {
+    return findQuantity(single)
+        .filter(column -> withQuantity(single, column).placedRows() > blocks.placedRows())
+        .isPresent();
+  }
+
+  private PlaceTrial withQuantity(PlaceTrial single, int column) {
+    return sample.trial(single.columns(), row -> QuantityHints.sum(row, List.of(column)));
+  }
+
+  private boolean isLineNumber(int column) {
+    return column == 0 && PlaceColumnHints.ascends(review.lines(), column);
   }
 
   /** Beside a quantity, an unknown column with one seat for several people has the first seat. */
@@ -90,8 +107,7 @@ final class SeatBlockHints {
         .boxed()
         .filter(
             column -> {
-              PlaceTrial blocks =
-                  sample.trial(single.columns(), row -> QuantityHints.sum(row, List.of(column)));
+              PlaceTrial blocks = withQuantity(single, column);
               return blocks.hasRanges() && fitsNearlyAsWell(blocks, single);
             })
         .findFirst();

@@ -129,6 +129,10 @@ class PlaceColumnsTest {
           house ; Name,Row,?,?|One,A,1,5|Two,B,1,7 ; name,row,,seat ; Stalls-A-5|Stalls-B-7
           house ; Name,Row,First seat,?,Status|One,A,1,2,refunded|Two,A,2,3,paid ; name,row,first-seat,last-seat,status ; Stalls-A-2|Stalls-A-3
           house ; Name,Row,?,?,Status|One,A,1,2,refunded|Two,A,2,3,paid ; name,row,seat,last-seat,status ; Stalls-A-2|Stalls-A-3
+          theatre ; Name,Row,?,?|One,C,1-2,2|Two,C,7,1|Three,C,3-5,3 ; name,row,seat, ; Stalls-C-1|Stalls-C-2|Stalls-C-3|Stalls-C-4|Stalls-C-5|Stalls-C-7
+          theatre ; Name,Section,Row,?,?|One,Stalls,A,1-2,9|Two,Stalls,B,4,5 ; name,section,row,seat, ; Stalls-A-1|Stalls-A-2|Stalls-B-4
+          theatre ; Name,Ingresso,Row,Seat|One,Stalls,A,1|Two,Balcony Left,A,1 ; name,section,row,seat ; Balcony Left-A-1|Stalls-A-1
+          house ; ?,Name,Row,First seat,?|1,One,A,1,2|2,Two,A,5,2|3,Three,B,1,2 ; ,name,row,first-seat,count ; Stalls-A-1|Stalls-A-2|Stalls-A-5|Stalls-A-6|Stalls-B-1|Stalls-B-2
           theatre ; Name,?,?|One,Stalls A,7|Two,Balcony Left A,3 ; name,row,seat ; Balcony Left-A-3|Stalls-A-7
           theatre ; Name,?,?,?,?,?,?,?,?|One,1,2,1,1,2,Stalls,A,7|Two,1,1,1,2,2,Stalls,A,9|Three,2,1,1,1,2,Stalls,A,8 ; name,,,,,,section,row,seat ; Stalls-A-7|Stalls-A-8|Stalls-A-9
           """)
