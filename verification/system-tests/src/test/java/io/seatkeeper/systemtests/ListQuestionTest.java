@@ -11,6 +11,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Somebody brings a seat list that can be read in several ways. */
 @Tag("slow")
@@ -123,6 +125,40 @@ class ListQuestionTest {
       other.checkLayout("a plan in cells");
       other.assertContent();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"phone, listed, 33", "phone, totalled, 30", "desk, listed, 33", "desk, totalled, 30"})
+  void shouldAskWhetherThePlansLastNumbersAreSeatsOrTotals(
+      String screen, String answer, int seats) {
+    String plan =
+        """
+        ,,,,,,,,STAGE
+        A,,,9,7,5,3,1,,2,4,6,,,,8
+        B,,11,9,7,5,3,1,,2,4,6,8,,,10
+        C,13,11,9,7,5,3,1,,2,4,6,8,10,,12
+        """;
+    String name = screen + "-" + answer;
+    Look look = screen.equals("phone") ? Look.PHONE : Look.DARK;
+    try (BoxOfficeClerk other = new BoxOfficeClerk(browser, look, server)) {
+      other.logIn().go("new");
+      other.upload(name + ".csv", plan.getBytes(UTF_8));
+      other.awaitText("The last number in each row may be a seat or the row’s total.");
+      other.awaitText("capacity 33");
+
+      other.find("#order").selectOption(answer);
+      other.awaitText("capacity " + seats);
+      other.checkLayout("last numbers " + name);
+      other.click("#use-list");
+      other.fill("#name", name);
+      other.fill("[aria-label^='Price for']", "20");
+      other.click("#sell");
+      other.click("#sell-anyway");
+      other.awaitText(name + " is on sale.");
+      other.assertContent(422);
+    }
+
+    assertThat(server.get("/v1/events/" + name)).contains("\"seats\":" + seats);
   }
 
   @Test
