@@ -10,8 +10,8 @@ final class PlanRowTotals {
   /**
    * Returns the rows whose last number counts the seats before it, if nearly all rows have one.
    *
-   * <p>In 5 3 1 2 4, the last seat is such a count too. Where it stands apart from the other seats,
-   * the values cannot tell which it is, and the findings say so.
+   * <p>In 5 3 1 2 4, the last seat is such a count too. Where such numbers form a column, or stand
+   * apart from the other seats, the values cannot tell which it is, and the findings say so.
    *
    * @param hasTotals whether numbers that may be either are totals
    */
@@ -27,10 +27,8 @@ final class PlanRowTotals {
     if (hasTotals || !numbers.stream().allMatch(PlanRowTotals::mayEndWithSeat)) {
       return totalled;
     }
-    // A column of totals may touch the longest row.
-    long touching = numbers.stream().filter(PlanRowTotals::endsWithoutGap).count();
     boolean isColumn = numbers.stream().map(row -> row.getLast().column()).distinct().count() == 1;
-    if (touching == 0 || (isColumn && touching < numbers.size())) {
+    if (isColumn || numbers.stream().noneMatch(PlanRowTotals::endsWithoutGap)) {
       findings.addPossibleTotal(
           totalled.getFirst().number(), numbers.getFirst().stream().map(Cell::text).toList());
     }
