@@ -166,6 +166,22 @@ class PlanLabelsTest {
   }
 
   @Test
+  void shouldNotTakeLastSeatsForLabelsInRowsWithoutASeat13() {
+    Success plan =
+        imported(
+            """
+            A,1,2,3,4,5,6,7,8,,9,10,11,12,14,,,,13
+            B,,1,2,3,4,5,6,7,,8,9,10,11,12,14,15,,14
+            C,,1,2,3,4,5,6,7,,8,9,10,11,12,14,,,13
+            D,,,1,2,3,4,5,6,,7,8,9,10,11,12,14,,13
+            """);
+
+    assertThat(Lists.runs(plan.venue()).stream().flatMap(List::stream))
+        .contains("B-15", "D-14")
+        .hasSize(13 + 14 + 13 + 13);
+  }
+
+  @Test
   void shouldFindLabelsBehindSectionsThatRepeatTheirSeatNumbers() {
     assertThat(Lists.neighbours(imported("Left,,,,Right/1,2,3,,1,2,3,,5/1,2,3,,1,2,3,4,,6")))
         .isEqualTo("Left-5 1 2 3 | Left-6 1 2 3 | Right-5 1 2 3 | Right-6 1 2 3 4");
@@ -180,6 +196,7 @@ class PlanLabelsTest {
           5,3,1,2,A,4/5,3,1,2,B,4/5,3,1,2,C,4 : 5 3 1 2 4 : 15 : 12
           A,7,5,3,1,,2,4,,6/B,7,5,3,1,,2,4,,6 : 7 5 3 1 2 4 6 : 14 : 12
           6,4,2,1,3,A,,5/8,6,4,2,1,3,5,B,,7 : 6 4 2 1 3 5 : 14 : 12
+          A,5,3,1,2,4/B,5,3,1,2,4 : 5 3 1 2 4 : 10 : 8
           A,5,3,1,2,,,4/B,7,5,3,1,2,4,6 : 5 3 1 2 4 : 12 : 10
           """)
   void shouldAskWhetherLastNumbersAreSeatsOrTotals(
