@@ -8,6 +8,7 @@ import io.seatkeeper.server.charts.SeatListImportOptions.Order;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -203,7 +204,8 @@ class PlanLabelsTest {
       String plan, String firstRow, int asSeats, int asTotals) {
     byte[] file = plan.replace('/', '\n').getBytes(UTF_8);
 
-    SeatListImportQuestion question = Lists.refused(file, Lists.ASKING).question();
+    SeatListImportQuestion question =
+        Objects.requireNonNull(Lists.refused(file, Lists.ASKING).question());
 
     assertThat(question.code()).isEqualTo(SeatListImportQuestion.Code.ROW_TOTALS);
     assertThat(question.choices())
