@@ -139,7 +139,7 @@ final class HttpsPolicyTest {
             .await()
             .actualPort();
     String head = (request + "|host: " + host).replaceFirst("\\|", " HTTP/1.1|");
-    try (Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), port)) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       String text = (head + "|connection: close||").replace("|", "\r\n");
       socket.getOutputStream().write(text.getBytes(UTF_8));
       return new String(socket.getInputStream().readAllBytes(), UTF_8);
