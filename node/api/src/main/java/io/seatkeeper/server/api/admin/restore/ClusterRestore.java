@@ -193,14 +193,14 @@ public final class ClusterRestore {
         CellDirectory.readFrom(cluster.catalogue()));
   }
 
-  private static void reconcile(OfflineCluster cluster, BackupContents end, int series)
+  private void reconcile(OfflineCluster cluster, BackupContents end, int series)
       throws IOException {
     BackupEvents restored = new BackupEvents(cluster.contents);
     BackupEvents later = new BackupEvents(end);
     // First, so that an order that was only reissued is no later sale.
     new Revocations(cluster, end.catalogue()).withdrawOrderLinks(restored, later);
     List<SaleDifference> differences = SaleDifference.between(restored, later);
-    new Revocations(cluster, end.catalogue()).reapply();
+    new Revocations(cluster, end.catalogue()).reapply(sealingKeys);
     new LaterAnnouncements(cluster, end.catalogue()).addNotices(restored, later);
     LaterSalePlan.closeOpenOrders(cluster, restored, later);
     LaterEvents events = new LaterEvents(cluster, restored, later, end.catalogue());

@@ -26,6 +26,7 @@ import io.seatkeeper.server.api.shop.changes.RestoredWebhooks;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.keys.SealingKeys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ import java.util.UUID;
  * @param later the catalogue at the end of the backup
  */
 record Revocations(OfflineCluster cluster, ShardView later) {
-  void reapply() throws IOException {
+  void reapply(SealingKeys sealing) throws IOException {
     for (WorkspaceView end : later.workspaces()) {
       WorkspaceView restored = Workspaces.findOrNull(cluster.catalogue(), end.workspace());
       if (restored == null) {
@@ -47,7 +48,7 @@ record Revocations(OfflineCluster cluster, ShardView later) {
                 .formatted(end.workspace()));
       } else {
         revokeKeys(restored, end);
-        revokeIntegrationSecrets(end.workspace());
+        revokeIntegrationSecrets(end.workspace(), sealing);
       }
     }
   }
@@ -145,9 +146,10 @@ record Revocations(OfflineCluster cluster, ShardView later) {
         .toList();
   }
 
-  private void revokeIntegrationSecrets(String workspace) throws IOException {
+  private void revokeIntegrationSecrets(String workspace, SealingKeys sealing) throws IOException {
     for (Map.Entry<String, String> withdrawn :
-        RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace).entrySet()) {
+        RestoredConnections.withdrawnSecrets(cluster.catalogue(), later, workspace, sealing)
+            .entrySet()) {
       cluster.storeDocument(
           new RemovePaper(workspace, withdrawn.getKey(), PaperCommand.ANY_REVISION));
       cluster.notices.add(

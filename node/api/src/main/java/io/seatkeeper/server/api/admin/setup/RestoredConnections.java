@@ -24,12 +24,12 @@ public final class RestoredConnections {
 
   /** Maps the documents whose secrets were later removed or replaced to their display names. */
   public static Map<String, String> withdrawnSecrets(
-      ShardView restored, ShardView later, String workspace) {
+      ShardView restored, ShardView later, String workspace, SealingKeys sealing) {
     Map<String, String> withdrawn = new TreeMap<>();
-    if (isWithdrawn(mailPassword(restored, workspace), mailPassword(later, workspace))) {
+    if (isWithdrawn(mailPassword(restored, workspace), mailPassword(later, workspace), sealing)) {
       withdrawn.put(MAIL, "mail server");
     }
-    if (isWithdrawn(stripeSecret(restored, workspace), stripeSecret(later, workspace))) {
+    if (isWithdrawn(stripeSecret(restored, workspace), stripeSecret(later, workspace), sealing)) {
       withdrawn.put(CARDS, "Stripe keys");
     }
     return withdrawn;
@@ -47,8 +47,12 @@ public final class RestoredConnections {
         DocumentStore.read(catalogue, workspace, CARDS, CardKeys.class), CardKeys.NONE);
   }
 
-  private static boolean isWithdrawn(String before, String later) {
-    return !before.isEmpty() && !before.equals(later);
+  /** A secret that was only sealed meanwhile is still the same. */
+  private static boolean isWithdrawn(String before, String later, SealingKeys sealing) {
+    String opened = sealing.open(before);
+    return !before.isEmpty()
+        && !before.equals(later)
+        && (opened == null || !opened.equals(sealing.open(later)));
   }
 
   /** The stored password of the mail server, which all workspaces share; empty for none. */
