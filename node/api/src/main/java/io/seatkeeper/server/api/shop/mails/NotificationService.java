@@ -175,8 +175,11 @@ public final class NotificationService {
               kept.revision(),
               kept.endsWallMillis(),
               kept.buyer().withGeneration(generation));
+      // What was emailed is replaced by email, even if that has to wait for a mail server.
       OrderNotificationRule.DueMail due =
-          isMailEnabled() ? OrderNotificationRule.reissueMail(found.order(), kept.buyer()) : null;
+          isMailEnabled() || kept.buyer().mails().stream().anyMatch(BuyerMail::mayHaveArrived)
+              ? OrderNotificationRule.reissueMail(found.order(), kept.buyer())
+              : null;
       if (outbox.enqueue(
           List.of(
               due == null
