@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.buyers;
 
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
@@ -102,7 +103,9 @@ public final class EndedKeyTask {
   private void reissueOrders(Shard shard, EventView event) throws InterruptedException {
     OrderKeys keys = orders.keysOf(event.workspace());
     for (OrderView order : shard.read(view -> view.orders(event.event()))) {
-      if (order.state().isBooked() && keys.hasEndedKey(order)) {
+      // An open order too, or its tickets would be withdrawn minutes after they were issued.
+      if ((order.state().isBooked() || order.state() == OrderState.OPEN)
+          && keys.hasEndedKey(order)) {
         budget.awaitTurn();
         reissue(event, order);
       }
