@@ -334,8 +334,8 @@ public sealed interface OrderCommand extends Command {
    * Which of an order's links and ticket codes are valid.
    *
    * @param generation the number of reissues, from which the keys are derived
-   * @param keyHash the first 16 bytes of the SHA-256 of the order key, in hexadecimal; empty in
-   *     generation 0
+   * @param keyHash the id of the signing key's version and the first 12 bytes of the SHA-256 of the
+   *     order key, in hexadecimal; empty in generation 0
    * @param codesFromSeconds the buyer's codes with an earlier Unix time are withdrawn
    * @param recipientErased whether the link was emailed to an address that is no longer stored
    */

@@ -71,10 +71,21 @@ public final class OrderKeys {
       return new Subject(group, reference, idempotencyId, new OrderLink(generation, "", 0, false));
     }
 
-    private String version() {
+    /** The {@link #storedForm} of the current key; empty if none is stored. */
+    private String storedKey() {
+      return link.generation() > 0 ? link.keyHash() : firstKey();
+    }
+
+    private String firstKey() {
       return idempotencyId.length() == REQUEST_DIGITS + VERSION_DIGITS + HASH_DIGITS
-          ? idempotencyId.substring(REQUEST_DIGITS, REQUEST_DIGITS + VERSION_DIGITS)
-          : SigningKeys.ORIGINAL;
+          ? idempotencyId.substring(REQUEST_DIGITS)
+          : "";
+    }
+
+    /** The version that has signed the current key, or else the first one. */
+    private String version() {
+      String stored = storedKey().isEmpty() ? firstKey() : storedKey();
+      return stored.isEmpty() ? SigningKeys.ORIGINAL : stored.substring(0, VERSION_DIGITS);
     }
   }
 
@@ -120,7 +131,7 @@ public final class OrderKeys {
     SigningKeys.Version version = keys.current();
     if (!version.id().equals(SigningKeys.ORIGINAL)) {
       String key = orderKey(version, Subject.of(group, reference.toString(), null));
-      id = id.substring(0, REQUEST_DIGITS) + version.id() + hashOf(key).substring(0, HASH_DIGITS);
+      id = id.substring(0, REQUEST_DIGITS) + storedForm(version, key);
     }
     return new OrderIds(reference.toString(), id);
   }
@@ -161,15 +172,7 @@ public final class OrderKeys {
             version ->
                 version.isUsable()
                     ? constantTimeEquals(orderKey(version, order), text)
-                    : hasHash(order, version, hashOf(text)));
-  }
-
-  /** Whether an order has stored a hash as that of its key under a version. */
-  private static boolean hasHash(Subject order, SigningKeys.Version version, String hash) {
-    return order.link.generation() > 0
-        ? order.link.keyHash().equals(hash)
-        : version.id().equals(order.version())
-            && order.idempotencyId.endsWith(hash.substring(0, HASH_DIGITS));
+                    : order.storedKey().equals(storedForm(version, text)));
   }
 
   /** The versions that may have signed an order's keys and have not ended, the oldest first. */
@@ -197,27 +200,23 @@ public final class OrderKeys {
    * Whether the owner has ended the signing key of the link and tickets that an order's buyer has.
    */
   public boolean hasEndedKey(OrderView view) {
-    Subject order = Subject.of(view);
-    List<SigningKeys.Version> all = keys.versions();
-    if (order.link.generation() == 0) {
-      return all.stream()
-          .anyMatch(version -> version.ended() && version.id().equals(order.version()));
-    }
-    return versionsOf(order)
-        .allMatch(
-            version ->
-                version.isUsable() && !hasHash(order, version, hashOf(orderKey(version, order))));
+    String signer = Subject.of(view).version();
+    return keys.versions().stream()
+        .anyMatch(version -> version.ended() && version.id().equals(signer));
   }
 
   /** The link that a reissue stores. */
   public OrderLink reissuedLink(OrderView order, int generation, long codesFromSeconds) {
-    String key = orderKey(Subject.of(order).inGeneration(generation));
-    return new OrderLink(generation, hashOf(key), codesFromSeconds, false);
+    Subject next = Subject.of(order).inGeneration(generation);
+    SigningKeys.Version version = issuer(next);
+    return new OrderLink(
+        generation, storedForm(version, orderKey(version, next)), codesFromSeconds, false);
   }
 
-  private static String hashOf(String key) {
-    return HexFormat.of()
-        .formatHex(WorkspaceKeys.sha256().digest(key.getBytes(UTF_8)), 0, KEY_BYTES);
+  /** What an order stores of its key: the version that has signed it, and a hash. */
+  private static String storedForm(SigningKeys.Version version, String key) {
+    byte[] hash = WorkspaceKeys.sha256().digest(key.getBytes(UTF_8));
+    return version.id() + HexFormat.of().formatHex(hash, 0, HASH_DIGITS / 2);
   }
 
   /**

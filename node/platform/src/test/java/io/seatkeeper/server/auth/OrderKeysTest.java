@@ -76,7 +76,9 @@ class OrderKeysTest {
     OrderLink link =
         new OrderLink(
             1,
-            HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(key.getBytes(UTF_8)), 0, 16),
+            "0000000a"
+                + HexFormat.of()
+                    .formatHex(WorkspaceKeys.sha256().digest(key.getBytes(UTF_8)), 0, 12),
             0,
             false);
     OrderKeys.Subject order = new OrderKeys.Subject("show", "K7Q2-9XFD", "", link);
