@@ -59,7 +59,9 @@ abstract class GatewayCase {
                 new Rate(1, 3),
                 TrustedProxies.NONE,
                 AllowedOrigins.ALL));
-    gateway.metricsPort().open(new InetSocketAddress("127.0.0.1", metricsPort));
+    gateway
+        .metricsPort()
+        .open(new InetSocketAddress(InetAddress.getLoopbackAddress(), metricsPort));
     awaitReadyNodes(2);
   }
 

@@ -155,11 +155,11 @@ public final class Keyring {
     return keys;
   }
 
-  /** Whether a signing key is sealed with a key that this node does not have. */
+  /** Whether a valid signing key is sealed with a key that this node does not have. */
   public boolean lacksSealingKey() {
     return workspaces.values().stream()
         .flatMap(keys -> keys.versions().stream())
-        .anyMatch(version -> version.secret() == null);
+        .anyMatch(version -> version.secret() == null && !version.ended());
   }
 
   /** Whether this node cannot check the buyers that an owner key has signed. */

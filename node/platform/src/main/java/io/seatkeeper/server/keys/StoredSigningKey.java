@@ -62,6 +62,11 @@ public record StoredSigningKey(
     return Json.lenientType(StoredSigningKey.class).fromJson(document);
   }
 
+  /** Whether it is a later state of the same version. */
+  public boolean supersedes(StoredSigningKey other) {
+    return (active && !other.active) || ends.size() > other.ends.size();
+  }
+
   public StoredSigningKey activated() {
     return new StoredSigningKey(id, secret, ticketKey, fromMillis, true, ends);
   }

@@ -22,6 +22,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.http.HttpServerRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -110,7 +111,9 @@ class GatewayPortTest {
       assertThat(get("http://127.0.0.1:" + gateway.port() + "/v1/events/e", "9.9.9.9"))
           .isEqualTo("from /8.8.8.8");
       int metricsPort = FreePort.any();
-      gateway.metricsPort().open(new InetSocketAddress("127.0.0.1", metricsPort));
+      gateway
+          .metricsPort()
+          .open(new InetSocketAddress(InetAddress.getLoopbackAddress(), metricsPort));
       assertThat(get("http://127.0.0.1:" + metricsPort + "/metrics", "9.9.9.9"))
           .containsPattern("(?m)^seatkeeper_certificate_expiry_timestamp_seconds [1-9]");
     }

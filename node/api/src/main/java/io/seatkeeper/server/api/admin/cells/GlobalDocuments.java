@@ -98,6 +98,12 @@ final class GlobalDocuments implements GlobalData {
 
   @Override
   public void store(Item item, byte[] content) throws InterruptedException {
+    byte[] own = StoredSigningKey.KIND.matches(item.name()) ? read(item) : null;
+    if (own != null && StoredSigningKey.parse(own).supersedes(StoredSigningKey.parse(content))) {
+      // The primary cell was restored to the middle of a rotation.
+      returnToPrimary(item, StoredSigningKey.parse(own));
+      return;
+    }
     // A kind from a later release is copied once this cell is upgraded.
     if (kinds.isGlobal(item.name())) {
       sender.send(
@@ -107,13 +113,15 @@ final class GlobalDocuments implements GlobalData {
     }
   }
 
+  private void returnToPrimary(Item item, StoredSigningKey version) throws InterruptedException {
+    var _ = returnKey.onPrimary(new ReturnedKey(item.workspace(), version));
+  }
+
   @Override
   public void remove(Item item) throws InterruptedException {
     if (StoredSigningKey.KIND.matches(item.name())) {
       // One of the two cells was restored, and the tickets of this version must stay valid.
-      byte[] content = Objects.requireNonNull(read(item));
-      var _ =
-          returnKey.onPrimary(new ReturnedKey(item.workspace(), StoredSigningKey.parse(content)));
+      returnToPrimary(item, StoredSigningKey.parse(Objects.requireNonNull(read(item))));
       return;
     }
     sender.send(

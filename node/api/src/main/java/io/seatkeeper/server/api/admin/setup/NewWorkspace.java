@@ -24,6 +24,8 @@ public final class NewWorkspace {
   }
 
   /**
+   * The command that creates the workspace itself.
+   *
    * @param seals whether the feature version has sealed secrets. Otherwise the workspace signs with
    *     the value in this command
    */

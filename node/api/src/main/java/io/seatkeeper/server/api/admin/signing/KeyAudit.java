@@ -44,6 +44,8 @@ public final class KeyAudit {
   private KeyAudit() {}
 
   /**
+   * Examines one workspace's secrets.
+   *
    * @param accounts the workspace's records of staff accounts
    */
   public static List<KeyToReplace> of(

@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -21,7 +22,9 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Reissues the orders of coming events whose signing key the owner has ended (ADR 0079). An order
@@ -32,6 +35,8 @@ public final class EndedKeyTask {
 
   /** Finds the orders that have moved to this shard, or were paid, since the last pass. */
   private static final Duration REPEAT = Duration.ofMinutes(10);
+
+  private static final Duration RETRY = Duration.ofSeconds(30);
 
   private final ShardRouter shards;
   private final OrderService orders;
@@ -48,7 +53,7 @@ public final class EndedKeyTask {
     void resendTickets(LoadedOrder order) throws InterruptedException;
   }
 
-  private record Pass(long endedKeys, long nanos) {}
+  private record Pass(long endedKeys, long repeatAtNanos) {}
 
   EndedKeyTask(
       ApiContext context,
@@ -77,20 +82,24 @@ public final class EndedKeyTask {
             .sum();
     for (Shard shard : shards.shards()) {
       Pass last = lastPasses.get(shard.name());
-      if (endedKeys == 0 || !shard.isLedHere()) {
+      if (endedKeys == 0 || !shard.isLedHere() || !canReissue(shard)) {
         lastPasses.remove(shard.name());
       } else if (last == null
           || last.endedKeys != endedKeys
-          || time.nanos() - last.nanos > REPEAT.toNanos()) {
-        // A failure ends the pass, and the next round begins again.
+          || time.nanos() - last.repeatAtNanos > 0) {
+        boolean complete = true;
         for (EventView event : shard.read(ShardView::residentEvents)) {
-          if (!isOver(event)) {
-            reissueOrders(shard, event);
-          }
+          complete &= isOver(event) || reissueOrders(shard, event);
         }
-        lastPasses.put(shard.name(), new Pass(endedKeys, time.nanos()));
+        Duration pause = complete ? REPEAT : RETRY;
+        lastPasses.put(shard.name(), new Pass(endedKeys, time.nanos() + pause.toNanos()));
       }
     }
+  }
+
+  /** Another cell may have switched its feature version first. */
+  private static boolean canReissue(Shard shard) {
+    return VersionedFeature.ORDER_REISSUES.isEnabledAt(shard.read(ShardView::behaviourVersion));
   }
 
   private boolean isOver(EventView event) {
@@ -100,16 +109,25 @@ public final class EndedKeyTask {
     return end != null && end.isBefore(time.instant());
   }
 
-  private void reissueOrders(Shard shard, EventView event) throws InterruptedException {
+  /** Returns whether all succeeded. One order that fails does not hold up the others. */
+  private boolean reissueOrders(Shard shard, EventView event) throws InterruptedException {
     OrderKeys keys = orders.keysOf(event.workspace());
+    Set<String> failed = new HashSet<>();
     for (OrderView order : shard.read(view -> view.orders(event.event()))) {
       // An open order too, or its tickets would be withdrawn minutes after they were issued.
       if ((order.state().isBooked() || order.state() == OrderState.OPEN)
           && keys.hasEndedKey(order)) {
         budget.awaitTurn();
-        reissue(event, order);
+        failed.add(order.reference());
+        PeriodicTask.runLoggingFailure(
+            "ended-keys",
+            () -> {
+              reissue(event, order);
+              failed.remove(order.reference());
+            });
       }
     }
+    return failed.isEmpty();
   }
 
   private void reissue(EventView event, OrderView listed) throws InterruptedException {

@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.shop.orders;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.index.OrderIndex.LocatedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.BuyerName;
@@ -35,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers with a page of the orders that a query of the read model selects. */
 final class OrderPages {
-  private final Shard catalogue;
   private final OrderIndex orderIndex;
   private final PersonalDataStore personalData;
   private final OrderService orderService;
@@ -51,12 +49,7 @@ final class OrderPages {
     }
   }
 
-  OrderPages(
-      Shard catalogue,
-      OrderIndex orderIndex,
-      PersonalDataStore personalData,
-      OrderService orderService) {
-    this.catalogue = catalogue;
+  OrderPages(OrderIndex orderIndex, PersonalDataStore personalData, OrderService orderService) {
     this.orderIndex = orderIndex;
     this.personalData = personalData;
     this.orderService = orderService;

@@ -15,7 +15,6 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
-import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -47,7 +46,6 @@ public final class OrderService {
   /** The maximum wait for an unknown order to be replicated to this node. */
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
-  private final ShardRouter shards;
   private final EventDirectory events;
   private final EventArchive archive;
   private final CommandDispatcher dispatcher;
@@ -58,7 +56,6 @@ public final class OrderService {
   private final Map<String, OrderKeys> keys = new ConcurrentHashMap<>();
 
   OrderService(
-      ShardRouter shards,
       EventDirectory events,
       EventArchive archive,
       CommandDispatcher dispatcher,
@@ -66,7 +63,6 @@ public final class OrderService {
       OrderMetadataStore metadata) {
     this.keyring = keyring;
     this.metadata = metadata;
-    this.shards = shards;
     this.events = events;
     this.archive = archive;
     this.dispatcher = dispatcher;

@@ -33,7 +33,6 @@ public final class OrdersFeature extends ApiFeature {
       HoldTokenIssuer tokens) {
     orders =
         new OrderService(
-            context.shards(),
             context.events(),
             context.archive(),
             context.dispatcher(),
@@ -57,8 +56,7 @@ public final class OrdersFeature extends ApiFeature {
     PaymentQueueStatus queueStatus = new PaymentQueueStatus(paymentProcessor);
     addRoutes(new PurchaseEndpoint(holds, tokens, orders, opener, queueStatus).route());
     addRoutes(new OrderEndpoints(orders, opener, operations, queueStatus).routes());
-    OrderPages pages =
-        new OrderPages(context.catalogue(), context.orderIndex(), context.personalData(), orders);
+    OrderPages pages = new OrderPages(context.orderIndex(), context.personalData(), orders);
     orderSearch = new OrderSearch(context.orderIndex(), context.events(), pages, orders.metadata());
     context.orderIndex().register(orderSearch);
     addRoutes(orderSearch.routes());

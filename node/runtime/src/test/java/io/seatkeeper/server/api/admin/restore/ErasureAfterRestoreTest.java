@@ -160,8 +160,9 @@ class ErasureAfterRestoreTest {
 
   private String buy(TestShop shop, String seat, String name) {
     String path = shop.path("/orders/" + shop.buy(seat).order());
-    String buyer = "{\"name\":\"%s\",\"mail\":\"%1$s@example.org\",\"marketingConsent\":true}";
-    succeeded(server.put(path + "/buyer", buyer.formatted(name)));
+    String buyer =
+        "{\"name\":\"%s\",\"mail\":\"%1$s@example.org\",\"marketingConsent\":true}".formatted(name);
+    succeeded(server.put(path + "/buyer", buyer));
     return path;
   }
 

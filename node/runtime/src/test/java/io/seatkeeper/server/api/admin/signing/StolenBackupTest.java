@@ -65,7 +65,7 @@ class StolenBackupTest {
   private String totpSecret;
   private String webhookSecret;
   private String addedKey;
-  private ClusterRestore.Report report;
+  private List<String> notices = List.of();
 
   @BeforeEach
   void sellAndBackUp() throws IOException, InterruptedException {
@@ -147,7 +147,9 @@ class StolenBackupTest {
         backup.equals("full")
             ? new FullBackup(folder.resolve(backup))
             : RestorePoint.find(folder.resolve(backup), null);
-    report = ClusterRestore.restore(source, keys, folder.resolve("copy"), false, original.time());
+    notices =
+        ClusterRestore.restore(source, keys, folder.resolve("copy"), false, original.time())
+            .notices();
     ServerConfig config = TestServer.config(folder.resolve("copy"));
     TestServer copy = original.joinedBy(config.withNode(config.node().withTime(original.time())));
     copy.awaitPersonalData();
@@ -265,7 +267,7 @@ class StolenBackupTest {
       assertThat(issued.acceptedBy(gala.on(copy))).containsExactly("order link", "ticket");
       assertThat(toReplace(copy))
           .containsExactly("stripe lost", "mail lost", "webhook lost", "second-factor lost");
-      assertThat(String.join("\n", report.notices()))
+      assertThat(String.join("\n", notices))
           .contains("the Stripe key is lost", "the mail password is lost", "clerk@example.org");
       assertThat(clerk.on(copy).logIn(TestStaff.PASSWORD, null).status()).isEqualTo(401);
     }
