@@ -115,6 +115,45 @@ class MailedTicketTest {
   }
 
   @Test
+  void shouldScanOldAndNewTicketsAfterTheOwnerRotatesTheKey() throws IOException {
+    int port = FreePort.any();
+    String pages = "http://localhost:" + port;
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server =
+            TestServer.start(
+                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
+        Chromium chromium = new Chromium();
+        Browser browser = chromium.launch();
+        BoxOfficeClerk owner = new BoxOfficeClerk(browser, Look.DARK, pages, server.secretKey())) {
+      TestResale gala = TestResale.open(server, "gala", 2);
+      gala.sell("ada@example.org", "A-1");
+      Received before = smtp.awaitEmail("ada@example.org", 1);
+      Object door =
+          server
+              .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}")
+              .json("link");
+      try (DoorPhone phone = new DoorPhone(browser, pages + door)) {
+        phone.awaitExpected(1);
+
+        owner.logIn().go("keys").click("#rotate");
+        owner.awaitText("The signing key has been rotated.");
+        owner.checkLayout("office-signing-key");
+
+        gala.sell("grace@example.org", "A-2");
+        Received after = smtp.awaitEmail("grace@example.org", 1);
+        phone.awaitExpected(2);
+        phone.photograph(after.pdf().codes().getFirst(), DoorPhone.CHECKED_IN);
+        phone.photograph(before.pdf().codes().getFirst(), DoorPhone.CHECKED_IN);
+      }
+      owner.resizeToPhone();
+      owner.click("#consider-ending");
+      owner.checkLayout("office-signing-key-ending-phone");
+      owner.click("#end-old");
+      owner.awaitText("The old signing keys have ended.");
+    }
+  }
+
+  @Test
   void shouldReplaceTheLinkAndTheCodeOfAMistypedAddress() throws IOException {
     int port = FreePort.any();
     String pages = "http://localhost:" + port;

@@ -104,7 +104,7 @@ public final class Keyring {
           });
       workspaces
           .computeIfAbsent(
-              each.view.workspace(), _ -> new SigningKeys(each.view.tokenSecret(), time))
+              each.view.workspace(), _ -> new SigningKeys(each.view.tokenSecret(), time::millis))
           .update(each.versions, sealing, List.copyOf(buyers));
     }
     missingBuyerSecrets = Set.copyOf(missing);

@@ -2,7 +2,6 @@ package io.seatkeeper.server.keys;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.workspace.WorkspaceView;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ public final class SigningKeys {
   public static final int SALT_BYTES = 16;
 
   private final Bytes salt;
-  private final TimeSource time;
+  private final LongSupplier nowMillis;
   private volatile List<Version> versions;
   private volatile List<String> buyerSecrets = List.of();
 
@@ -68,21 +68,21 @@ public final class SigningKeys {
     }
   }
 
-  SigningKeys(Bytes salt, TimeSource time) {
+  SigningKeys(Bytes salt, LongSupplier nowMillis) {
     this.salt = salt;
-    this.time = time;
+    this.nowMillis = nowMillis;
     this.versions = resolve(salt, List.of(), SealingKeys.NONE);
   }
 
   /** The keys of a workspace that has only its original secret. */
   public static SigningKeys of(byte[] secret) {
-    return new SigningKeys(Bytes.copyOf(secret), TimeSource.SYSTEM);
+    return new SigningKeys(Bytes.copyOf(secret), () -> 0);
   }
 
-  /** The keys as a catalogue without a node has them, such as a backup's. */
+  /** The keys as a catalogue without a node has them, such as a backup's. None of them lapses. */
   public static SigningKeys of(
       WorkspaceView workspace, List<StoredSigningKey> stored, SealingKeys sealing) {
-    SigningKeys keys = new SigningKeys(workspace.tokenSecret(), TimeSource.SYSTEM);
+    SigningKeys keys = new SigningKeys(workspace.tokenSecret(), () -> 0);
     keys.update(stored, sealing, List.of());
     return keys;
   }
@@ -168,7 +168,7 @@ public final class SigningKeys {
         .filter(
             version ->
                 version.untilMillis == Long.MAX_VALUE
-                    || version.untilMillis > time.millis() - lifetime.toMillis());
+                    || version.untilMillis > nowMillis.getAsLong() - lifetime.toMillis());
   }
 
   /** The secrets with which the workspace's shops sign buyers; see {@link BuyerSecrets}. */

@@ -18,6 +18,7 @@ final class KeyRotations {
             .toList();
     List<List<JsonObject>> tickets =
         booked.stream().map(order -> HeldTicket.listed(run, order)).toList();
+    List<String> keys = booked.stream().map(order -> run.read(order, "").getString("key")).toList();
     String before = run.read(workspace.owner(), "/v1/ticket-key").getString("publicKey");
 
     run.changeOnce(workspace.owner(), "POST /v1/signing-keys", new JsonObject());
@@ -30,7 +31,7 @@ final class KeyRotations {
     for (int at = 0; at < booked.size(); at++) {
       Order order = booked.get(at);
       Fault.requireEqual(
-          "a rotation keeps an order's key", run.read(order, "").getString("key"), order.key);
+          "a rotation keeps an order's key", run.read(order, "").getString("key"), keys.get(at));
       Fault.requireEqual(
           "a rotation keeps the codes and links of tickets",
           credentials(HeldTicket.listed(run, order)),

@@ -5,7 +5,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.OrderLinks;
+import io.seatkeeper.server.api.shop.mails.OrderLinks;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.CurrentApiKey;

@@ -8,7 +8,6 @@ import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderLinks;
 import io.seatkeeper.server.api.shop.orders.OrderSearch;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;

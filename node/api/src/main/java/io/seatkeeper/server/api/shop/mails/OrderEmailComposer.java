@@ -6,7 +6,6 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
-import io.seatkeeper.server.api.shop.orders.OrderLinks;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;

@@ -349,7 +349,7 @@ public final class OrderService {
         null,
         order,
         keysOf(order.workspace()),
-        new OrderMapper(archive, null),
+        mapper(null),
         order.payByLogMillis(),
         secret);
   }

@@ -71,7 +71,7 @@ class ClusterRestoreTest {
         .allMatch(
             path ->
                 path.matches(
-                    "/v1/(restore|keys|staff|door|cluster).*|/admin/(session|account|password)|.*/door-passes|.*/sale/(state|schedule)"));
+                    "/v1/(restore|keys|signing-keys|staff|door|cluster).*|/admin/(session|account|password)|.*/door-passes|.*/sale/(state|schedule)"));
   }
 
   @Test

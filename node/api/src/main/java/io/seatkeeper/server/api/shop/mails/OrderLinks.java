@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.shop.orders;
+package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
@@ -9,6 +9,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
