@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.shop.tickets.OrderLinks;
 import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
 import io.seatkeeper.server.api.shop.tickets.TicketService;
 import io.seatkeeper.server.auth.ApiKeyCache;

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
+import io.seatkeeper.server.api.shop.tickets.OrderLinks;
 import io.seatkeeper.server.api.shop.tickets.TicketService;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.mail.EmailBody;

@@ -453,7 +453,7 @@ public final class OrderService {
    *
    * @param key deduplicates retries; null for an idempotent step
    */
-  Reply submit(
+  public Reply submit(
       EventMetadata event,
       String reference,
       @Nullable RequestKey key,

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.shop.mails;
+package io.seatkeeper.server.api.shop.tickets;
 
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
