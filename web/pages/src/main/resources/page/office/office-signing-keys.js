@@ -34,7 +34,7 @@ export class OfficeSigningKeys extends OfficePart {
 
   connectedCallback() {
     super.connectedCallback();
-    this.repeat(EVERY_MILLIS, () => (this.open || this.keys?.toReplace.length !== 0 ? this.load() : undefined));
+    this.repeat(EVERY_MILLIS, async () => (this.open || this.keys?.toReplace.length !== 0 ? this.load() : undefined));
   }
 
   load() {

@@ -259,7 +259,10 @@ public final class OrderKeys {
   /** Whether a payment returns to this order. Earlier releases sent the order's key. */
   public boolean isReturnUrl(String group, String reference, String url) {
     return url.contains(returnToken(group, reference))
-        || url.contains(encode(sign(salt, "order-key", group, reference.getBytes(UTF_8))));
+        || keys.versions().stream()
+            .filter(version -> version.secret() != null)
+            .anyMatch(
+                version -> url.contains(orderKey(version, Subject.of(group, reference, null))));
   }
 
   /**

@@ -15,11 +15,11 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.auth.Hmac;
+import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
-import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
@@ -173,7 +173,8 @@ final class PaymentCluster implements AutoCloseable {
     restores++;
     ServerConfig config = nextConfig();
     ClusterRestore.Report report =
-        ClusterRestore.restore(source, SealingKeys.NONE, config.node().dataDirectory(), true, time);
+        ClusterRestore.restore(
+            source, SavedKeys.of(old), config.node().dataDirectory(), true, time);
     Fault.require("a restore is complete", report.complete(), report.notices());
     begin(old.joinedBy(config, payments(config)));
   }

@@ -35,7 +35,16 @@ public final class BuyersFeature extends ApiFeature {
       DisputeStore disputes) {
     PersonalDataStore personalData = context.personalData();
     OrderReissuer reissuer = new OrderReissuer(orders, personalData, notifications, context.time());
-    schedule(new EndedKeyTask(context, orders, reissuer, recipients, eventDetails)::start);
+    schedule(
+        new EndedKeyTask(
+                context.shards(),
+                orders,
+                reissuer,
+                recipients,
+                eventDetails,
+                context.background().newShare("reissue"),
+                context.time())
+            ::start);
     InvoiceRetention invoices =
         new InvoiceRetention(personalData, retention, context.orderIndex(), context.archive());
     OpenClaims claims =

@@ -12,7 +12,6 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
-import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.ScannerTokenExpiry;
@@ -56,18 +55,20 @@ public final class EndedKeyTask {
   private record Pass(long endedKeys, long repeatAtNanos) {}
 
   EndedKeyTask(
-      ApiContext context,
+      ShardRouter shards,
       OrderService orders,
       OrderReissuer reissuer,
       Recipients recipients,
-      EventDetailsStore eventDetails) {
-    this.shards = context.shards();
+      EventDetailsStore eventDetails,
+      BackgroundBudget.Share budget,
+      TimeSource time) {
+    this.shards = shards;
     this.orders = orders;
     this.reissuer = reissuer;
     this.recipients = recipients;
     this.eventDetails = eventDetails;
-    this.budget = context.background().newShare("reissue");
-    this.time = context.time();
+    this.budget = budget;
+    this.time = time;
   }
 
   ScheduledTask start(Scheduler scheduler) {
