@@ -62,6 +62,19 @@ class BackpressureTest {
   }
 
   @Test
+  void shouldTakeTheNextRequestOfACallerWhoHasItsAnswer() {
+    try (Node node = open(bounded(1, 1 << 20, 10_000))) {
+      CompletableFuture<Reply> next =
+          node.shard().submit(book("wait")).thenCompose(_ -> node.shard().submit(book("next")));
+
+      LedgerState.gate.countDown();
+
+      Nodes.get(next);
+      assertThat(orders(node)).containsOnlyKeys("wait", "next");
+    }
+  }
+
+  @Test
   void shouldBoundTheBytesThatWait() {
     String large = "x".repeat(700);
     try (Node node = open(bounded(10_000, 4096, 10_000))) {

@@ -174,7 +174,10 @@ final class Batch {
     void respond(int position, CompletableFuture<Reply> caller);
   }
 
-  /** Submits one task to each executor, for all of its callers. */
+  /**
+   * Submits one task to each executor, for all of its callers. Their slots are released first, so
+   * that a caller's next request is not refused because of the one that was just answered.
+   */
   private void respondToCallers(CommandQueue queue, Responder responder) {
     IdentityHashMap<Executor, IntArrayList> executors = new IdentityHashMap<>();
     for (int position = 0; position < commands.size(); position++) {
@@ -187,12 +190,12 @@ final class Batch {
         (executor, positions) ->
             executor.execute(
                 () -> {
+                  queue.releaseSlots(positions.size());
                   for (int at = 0; at < positions.size(); at++) {
                     int position = positions.getInt(at);
                     responder.respond(
                         position, Objects.requireNonNull(commands.get(position).caller()));
                   }
-                  queue.releaseSlots(positions.size());
                 }));
   }
 

@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queue of requests for the log, bounded by count and bytes. A request counts until its caller
- * has the response, so that slow responses cannot pile up either. The last quarter of the capacity
- * is reserved for requests that do not start a purchase.
+ * The queue of requests for the log, bounded by count and bytes. A request counts until its
+ * response is being delivered, so that slow responses cannot pile up either. The last quarter of
+ * the capacity is reserved for requests that do not start a purchase.
  */
 public final class CommandQueue {
   private static final long RETRY_AFTER_MILLIS = 1000;

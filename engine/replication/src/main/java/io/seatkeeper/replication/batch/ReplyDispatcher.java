@@ -71,8 +71,8 @@ final class ReplyDispatcher implements AutoCloseable {
           .executor()
           .execute(
               () -> {
-                caller.completeExceptionally(failure);
                 queue.releaseSlots(1);
+                caller.completeExceptionally(failure);
               });
     }
   }
