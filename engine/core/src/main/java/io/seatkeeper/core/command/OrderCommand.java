@@ -142,9 +142,13 @@ public sealed interface OrderCommand extends Command {
    * Reissues an order, or notes that the recipient of its link was erased. A link that does not
    * supersede the order's changes nothing.
    *
-   * @param link a new generation's time is raised above that of every code issued so far
+   * @param link a new generation's time is raised above that of every code issued so far, unless it
+   *     is {@link #KEEP_CODES}
    */
-  record AdvanceOrderLink(int event, String order, OrderLink link) implements OrderCommand {}
+  record AdvanceOrderLink(int event, String order, OrderLink link) implements OrderCommand {
+    /** The time of a link that replaces only the keys, and leaves the ticket codes as they are. */
+    public static final long KEEP_CODES = 0;
+  }
 
   /** Ends an open order whose payment was declined; its places stay with the token. */
   record FailOrder(int event, String order) implements OrderCommand {}

@@ -247,13 +247,14 @@ final class TicketHandler {
     OrderLink wanted = command.link();
     boolean reissues = wanted.generation() > order.link().generation();
     long newestCode = Math.max(order.changedWallMillis() / 1000, order.link().codesFromSeconds());
+    long codesFrom =
+        wanted.codesFromSeconds() == AdvanceOrderLink.KEEP_CODES
+            ? order.link().codesFromSeconds()
+            : Math.max(wanted.codesFromSeconds(), newestCode + 1);
     OrderLink next =
         reissues
             ? new OrderLink(
-                wanted.generation(),
-                wanted.keyHash(),
-                Math.max(wanted.codesFromSeconds(), newestCode + 1),
-                wanted.recipientErased())
+                wanted.generation(), wanted.keyHash(), codesFrom, wanted.recipientErased())
             : order.link().withRecipientErased();
     orders.storeAndPublish(
         order.withAnnotations(order.annotations().withLink(next)),

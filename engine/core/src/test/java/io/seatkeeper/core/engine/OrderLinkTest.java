@@ -24,8 +24,13 @@ final class OrderLinkTest {
   }
 
   private OrderLink reissue(int generation) {
+    return reissue(generation, 1);
+  }
+
+  private OrderLink reissue(int generation, long seconds) {
     shard.done(
-        new AdvanceOrderLink(event, "o1", new OrderLink(generation, "a".repeat(32), 0, false)));
+        new AdvanceOrderLink(
+            event, "o1", new OrderLink(generation, "a".repeat(32), seconds, false)));
     return orders.order(event, "o1").link();
   }
 
@@ -35,6 +40,14 @@ final class OrderLinkTest {
 
     assertThat(reissue(1).codesFromSeconds()).isEqualTo(booked + 1);
     assertThat(reissue(2).codesFromSeconds()).isEqualTo(booked + 2);
+  }
+
+  @Test
+  void shouldReplaceOnlyTheKeysIfTheCodesAreToBeKept() {
+    long from = reissue(1).codesFromSeconds();
+
+    assertThat(reissue(2, AdvanceOrderLink.KEEP_CODES))
+        .isEqualTo(new OrderLink(2, "a".repeat(32), from, false));
   }
 
   @Test

@@ -207,22 +207,23 @@ final class FeatureGraph {
                 mails.contactMails(),
                 checkout.checkoutGuard(),
                 salesRules.promoCodes()));
-    register(
-        new BuyersFeature(
-            context,
-            orders.orders(),
-            orders.retention(),
-            receipts.receipts(),
-            tickets.scans(),
-            mails.notifications(),
-            mails.mailGuard(),
-            mails.linkRecovery(),
-            checkout.checkoutForm(),
-            checkout.checkoutGuard(),
-            checkout.consents(),
-            details.eventDetails(),
-            resale::resendTickets,
-            payments.disputes()));
+    BuyersFeature buyers =
+        register(
+            new BuyersFeature(
+                context,
+                orders.orders(),
+                orders.retention(),
+                receipts.receipts(),
+                tickets.scans(),
+                mails.notifications(),
+                mails.mailGuard(),
+                mails.linkRecovery(),
+                checkout.checkoutForm(),
+                checkout.checkoutGuard(),
+                checkout.consents(),
+                details.eventDetails(),
+                resale::resendTickets,
+                payments.disputes()));
 
     // The admin layer.
     cells = register(new CellsFeature(context, keys, StoredData.KINDS));
@@ -237,7 +238,8 @@ final class FeatureGraph {
             orders.operations(),
             orders.retention(),
             tickets.barcodes(),
-            mails.notifications()));
+            mails.notifications(),
+            buyers.reissuer()));
     EventsFeature events =
         register(
             new EventsFeature(

@@ -12,7 +12,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,11 +19,11 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ public final class Keyring {
   private static final int ID_BYTES = 4;
 
   private final Supplier<Stored> catalogue;
-  private final Path file;
+  private final SealingKeyFile file;
   private final TimeSource time;
   private final Map<String, SigningKeys> workspaces = new ConcurrentHashMap<>();
   private volatile SealingKeys sealing;
@@ -75,14 +74,10 @@ public final class Keyring {
   public Keyring(Supplier<Stored> catalogue, Path dataDirectory, TimeSource time)
       throws IOException {
     this.catalogue = catalogue;
-    this.file = dataDirectory.resolve(SealingKeys.FILE);
+    this.file = new SealingKeyFile(dataDirectory);
     this.time = time;
-    this.sealing = readFile();
+    this.sealing = file.merge(SealingKeys.NONE);
     refresh();
-  }
-
-  private SealingKeys readFile() throws IOException {
-    return Files.exists(file) ? SealingKeys.read(file) : SealingKeys.NONE;
   }
 
   /** Reads the catalogue again; may block. */
@@ -115,11 +110,7 @@ public final class Keyring {
   public synchronized void add(SealingKeys more) {
     SealingKeys all;
     try {
-      SealingKeys inFile = readFile();
-      all = sealing.with(inFile).with(more);
-      if (all.ids().size() > inFile.ids().size()) {
-        PrivateFile.write(file, all.format());
-      }
+      all = file.merge(sealing.with(more));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -167,13 +158,34 @@ public final class Keyring {
     return missingBuyerSecrets.contains(storedHash);
   }
 
-  /** The key that sealed the newest signing key, preferably the live workspace's; null for none. */
+  /** The key that seals secrets: preferably the live workspace's; null for none. */
   private @Nullable String currentSealingKey() {
-    return stored.workspaces.stream()
-        .sorted(Comparator.comparing(each -> each.view.mode() != Mode.LIVE))
-        .flatMap(each -> each.versions.reversed().stream())
-        .filter(StoredSigningKey::active)
-        .map(key -> Objects.requireNonNull(SealedText.parse(key.secret())).key())
+    return firstSealingKey(
+        stored.workspaces.stream()
+            .sorted(Comparator.comparing(each -> each.view.mode() != Mode.LIVE)));
+  }
+
+  /**
+   * Only a workspace's first version uses another's sealing key, which it may have given up later.
+   */
+  private @Nullable String sealingKeyForVersionOf(String workspace) {
+    List<OfWorkspace> own =
+        stored.workspaces.stream()
+            .filter(each -> each.view.workspace().equals(workspace) && !each.versions.isEmpty())
+            .toList();
+    return own.isEmpty() ? currentSealingKey() : firstSealingKey(own.stream());
+  }
+
+  /** The key that sealed the newest valid signing key which this node can open; null for none. */
+  private @Nullable String firstSealingKey(Stream<OfWorkspace> candidates) {
+    return candidates
+        .flatMap(
+            each -> {
+              Set<String> ended = StoredSigningKey.endedIds(each.versions);
+              return each.versions.reversed().stream()
+                  .filter(version -> version.active() && !ended.contains(version.id()));
+            })
+        .map(StoredSigningKey::sealingKeyId)
         .filter(sealing.ids()::contains)
         .findFirst()
         .orElse(null);
@@ -229,7 +241,7 @@ public final class Keyring {
       long fromMillis,
       boolean renewsSealingKey,
       Function<byte[], String> ticketKey) {
-    String key = renewsSealingKey ? null : currentSealingKey();
+    String key = renewsSealingKey ? null : sealingKeyForVersionOf(workspace);
     if (key == null) {
       SealingKeys created = SealingKeys.random();
       add(created);

@@ -2,6 +2,7 @@ package io.seatkeeper.server.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -58,8 +60,13 @@ public final class SealingKeys {
 
   /** One new key. */
   public static SealingKeys random() {
-    return new SealingKeys(
-        Map.of(HexFormat.of().formatHex(randomBytes(ID_BYTES)), randomBytes(KEY_BYTES)));
+    byte[] key = randomBytes(KEY_BYTES);
+    return new SealingKeys(Map.of(idOf(key), key));
+  }
+
+  /** The id is a hash of the key, so a mistyped key cannot pass for the real one. */
+  private static String idOf(byte[] key) {
+    return HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(key), 0, ID_BYTES);
   }
 
   public static byte[] randomBytes(int count) {
@@ -83,23 +90,39 @@ public final class SealingKeys {
 
   /** Reads the text that {@link #format} returns. */
   public static SealingKeys parse(String text) {
+    return parse(
+        text,
+        line -> {
+          throw new IllegalArgumentException("line " + line + " is not a key, or is mistyped.");
+        });
+  }
+
+  /** Reads the valid keys of a text, and reports the number of each line that it skips. */
+  static SealingKeys parse(String text, IntConsumer invalidLine) {
     Map<String, byte[]> keys = new LinkedHashMap<>();
     List<String> lines = text.lines().map(String::strip).toList();
     for (int at = 0; at < lines.size(); at++) {
-      Matcher key = LINE.matcher(lines.get(at));
-      if (key.matches()) {
-        keys.put(key.group(1), Base64.getDecoder().decode(key.group(2)));
+      Matcher line = LINE.matcher(lines.get(at));
+      byte[] key = line.matches() ? Base64.getDecoder().decode(line.group(2)) : null;
+      if (key != null && idOf(key).equals(line.group(1))) {
+        keys.put(line.group(1), key);
       } else if (!lines.get(at).isEmpty() && !lines.get(at).startsWith("#")) {
-        throw new IllegalArgumentException("line " + (at + 1) + " is not a key.");
+        invalidLine.accept(at + 1);
       }
     }
     return new SealingKeys(keys);
   }
 
   public String format() {
+    return HEADING + linesExcept(NONE);
+  }
+
+  /** The lines of the keys that another set lacks. */
+  String linesExcept(SealingKeys others) {
     return byId.entrySet().stream()
+        .filter(key -> !others.byId.containsKey(key.getKey()))
         .map(key -> key.getKey() + " " + Base64.getEncoder().encodeToString(key.getValue()) + "\n")
-        .collect(Collectors.joining("", HEADING, ""));
+        .collect(Collectors.joining());
   }
 
   public List<String> ids() {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -94,8 +93,7 @@ public final class SigningKeys {
 
   private static List<Version> resolve(
       Bytes salt, List<StoredSigningKey> stored, SealingKeys sealing) {
-    Set<String> ended =
-        stored.stream().flatMap(key -> key.ends().stream()).collect(Collectors.toSet());
+    Set<String> ended = StoredSigningKey.endedIds(stored);
     List<Version> newestFirst = new ArrayList<>();
     long until = Long.MAX_VALUE;
     for (StoredSigningKey key : stored.reversed()) {
@@ -110,7 +108,7 @@ public final class SigningKeys {
               until,
               key.active(),
               ended.contains(key.id())));
-      until = key.active() ? key.fromMillis() : until;
+      until = key.active() && !ended.contains(key.id()) ? key.fromMillis() : until;
     }
     if (salt.length() != SALT_BYTES) {
       newestFirst.add(new Version(ORIGINAL, salt, "", 0, until, true, ended.contains(ORIGINAL)));

@@ -13,7 +13,11 @@ import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One version of a workspace's signing key, stored as the document {@code signing/ID}. These
@@ -56,6 +60,29 @@ public record StoredSigningKey(
             Comparator.comparingLong(StoredSigningKey::fromMillis)
                 .thenComparing(StoredSigningKey::id))
         .toList();
+  }
+
+  /**
+   * The ids of the versions that have ended. An end also gives up the sealing keys of the versions
+   * that it names, so it includes a version that another node or cell has sealed with one
+   * meanwhile.
+   */
+  public static Set<String> endedIds(List<StoredSigningKey> versions) {
+    Set<String> ended = new HashSet<>();
+    versions.forEach(version -> ended.addAll(version.ends));
+    Set<String> givenUp =
+        versions.stream()
+            .filter(version -> ended.contains(version.id))
+            .map(StoredSigningKey::sealingKeyId)
+            .collect(Collectors.toSet());
+    versions.stream()
+        .filter(version -> givenUp.contains(version.sealingKeyId()))
+        .forEach(version -> ended.add(version.id));
+    return ended;
+  }
+
+  String sealingKeyId() {
+    return Objects.requireNonNull(SealedText.parse(secret)).key();
   }
 
   public static StoredSigningKey parse(byte[] document) {

@@ -9,10 +9,13 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -86,6 +89,30 @@ class StaffAccountTest {
     change(session, JsonObject.of("action", "enable-totp", "code", code(secret)));
     server.advance(Duration.ofMinutes(1));
     return secret;
+  }
+
+  @Test
+  void shouldLogInAlthoughTheAccountChangesWhileThePasswordIsChecked() {
+    TestStaff member = TestStaff.invite(server, "twice@example.org", "door");
+    Map<String, String> session = member.join();
+    String secret =
+        change(session, JsonObject.of("action", "begin-totp"))
+            .getJsonObject("totpSecret")
+            .getString("secret");
+    JsonArray codes =
+        change(session, JsonObject.of("action", "enable-totp", "code", code(secret)))
+            .getJsonArray("recoveryCodes");
+
+    List<CompletableFuture<Response>> logins =
+        IntStream.range(0, 2)
+            .mapToObj(
+                at ->
+                    CompletableFuture.supplyAsync(
+                        () -> member.logIn(TestStaff.PASSWORD, codes.getString(at)),
+                        Thread::startVirtualThread))
+            .toList();
+
+    assertThat(logins).map(login -> login.join().status()).containsOnly(200);
   }
 
   @Test

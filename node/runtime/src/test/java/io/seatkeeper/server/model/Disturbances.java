@@ -20,7 +20,8 @@ final class Disturbances {
   private static final Pattern SHOWS_CURRENT_STATE =
       Pattern.compile(
           "POST /v1/(baskets|events(/\\{event}/(holds|purchases|orders"
-              + "(/\\{order}/(confirmation|failure|voiding|payments?))?))?)|PUT .*/buyer");
+              + "(/\\{order}/(confirmation|failure|voiding|payments?|payment/cancellation))?))?)"
+              + "|PUT .*/buyer");
 
   private Disturbances() {}
 

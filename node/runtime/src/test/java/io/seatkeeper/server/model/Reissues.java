@@ -85,7 +85,7 @@ final class Reissues {
     return status(run, order, path, ticket.getString("link").split("#key=", 2)[1]);
   }
 
-  private static int status(Run run, Order order, String path, String key) {
+  static int status(Run run, Order order, String path, String key) {
     return run.send(
             "GET", path, order.event.workspace.browser(), null, Map.of("Seatkeeper-Order-Key", key))
         .status();

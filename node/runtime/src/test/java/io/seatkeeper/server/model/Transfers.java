@@ -52,7 +52,7 @@ final class Transfers {
     return run.ledger.friends.getLast();
   }
 
-  private static List<String> linkIn(String text) {
+  static List<String> linkIn(String text) {
     Matcher link = LINK.matcher(text);
     Fault.require("a recipient gets a link", link.find(), text);
     return List.of(link.group(1), link.group(2), link.group(3), link.group(4));

@@ -183,7 +183,7 @@ final class OrderAnnotationRules {
           new OrderLink(
               link.generation(),
               same ? old.keyHash() : link.keyHash(),
-              same ? old.codesFromSeconds() : from,
+              same || link.codesFromSeconds() == 0 ? old.codesFromSeconds() : from,
               link.recipientErased());
       shard.beginChange();
       shard.replaceOrder(

@@ -81,7 +81,10 @@ final class OrderAnnotationCommandGenerator {
   Command advanceLink(int event, OrderView order) {
     int generation = order.link().generation() + random.oneOf(1, 1, 1, 0, 0, 2, -1);
     String hash = generation == 0 || random.onceIn(30) ? "" : random.oneOf("a", "b").repeat(32);
-    long seconds = order.openedWallMillis() / 1000 + random.oneOf(0, 0, 600);
+    long seconds =
+        random.chance(20)
+            ? AdvanceOrderLink.KEEP_CODES
+            : order.openedWallMillis() / 1000 + random.oneOf(0, 0, 600);
     return new AdvanceOrderLink(
         event,
         order.reference(),

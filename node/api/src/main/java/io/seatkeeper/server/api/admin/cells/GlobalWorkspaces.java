@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** The workspaces and their API keys. */
 public record GlobalWorkspaces(Shard catalogue, IdempotentCommandSender sender)
     implements GlobalData {
+  private static final int STAND_IN_NAME_LENGTH = 32;
+
   @Override
   public String name() {
     return "workspaces";
@@ -106,7 +108,16 @@ public record GlobalWorkspaces(Shard catalogue, IdempotentCommandSender sender)
     return stale.isEmpty()
         ? null
         : new Command.AddKey(
-            workspace.workspace(), hash.substring(0, 32), true, hash, KeyRole.OWNER);
+            workspace.workspace(),
+            hash.substring(0, STAND_IN_NAME_LENGTH),
+            true,
+            hash,
+            KeyRole.OWNER);
+  }
+
+  /** Whether a key is a stand-in that an interrupted sequence of steps has left. */
+  public static boolean isStandIn(WorkspaceKey key) {
+    return key.name().length() == STAND_IN_NAME_LENGTH && key.hash().startsWith(key.name());
   }
 
   @Override

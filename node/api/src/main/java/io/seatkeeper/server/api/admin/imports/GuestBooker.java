@@ -71,7 +71,8 @@ final class GuestBooker {
       OrderService orders,
       OrderOperations operations,
       BuyerRetentionPolicy retention,
-      NotificationService notifications) {
+      NotificationService notifications,
+      OrderReissuer reissuer) {
     this.personalData = personalData;
     this.dispatcher = dispatcher;
     this.time = time;
@@ -79,7 +80,7 @@ final class GuestBooker {
     this.operations = operations;
     this.retention = retention;
     this.notifications = notifications;
-    this.reissuer = new OrderReissuer(orders, personalData, notifications, time);
+    this.reissuer = reissuer;
   }
 
   /**

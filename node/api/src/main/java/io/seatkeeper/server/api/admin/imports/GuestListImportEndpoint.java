@@ -24,6 +24,7 @@ import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.export.SeatListQuery;
+import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -97,6 +98,7 @@ final class GuestListImportEndpoint {
       OrderOperations operations,
       BuyerRetentionPolicy retention,
       NotificationService notifications,
+      OrderReissuer reissuer,
       ImportedBarcodeStore barcodes,
       ImportLimiter importLimiter,
       ImportAnswerStore answers) {
@@ -109,7 +111,7 @@ final class GuestListImportEndpoint {
     this.answers = answers;
     this.booker =
         new GuestBooker(
-            personalData, dispatcher, time, orders, operations, retention, notifications);
+            personalData, dispatcher, time, orders, operations, retention, notifications, reissuer);
   }
 
   Route route(String path) {

@@ -6,6 +6,7 @@ import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -25,7 +26,8 @@ public final class ListImportsFeature extends ApiFeature {
       OrderOperations operations,
       BuyerRetentionPolicy retention,
       ImportedBarcodeStore barcodes,
-      NotificationService notifications) {
+      NotificationService notifications,
+      OrderReissuer reissuer) {
     PromoCodeImportEndpoint codes =
         new PromoCodeImportEndpoint(
             context.personalData(),
@@ -47,6 +49,7 @@ public final class ListImportsFeature extends ApiFeature {
             operations,
             retention,
             notifications,
+            reissuer,
             barcodes,
             importLimiter,
             answers);

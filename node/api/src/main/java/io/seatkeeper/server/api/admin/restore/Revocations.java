@@ -70,7 +70,10 @@ record Revocations(OfflineCluster cluster, ShardView later) {
             && (start.log().isEmpty()
                 || cluster.tryApply(
                         start.log(),
-                        new AdvanceOrderLink(end.event().event(), after.reference(), after.link()))
+                        new AdvanceOrderLink(
+                            end.event().event(),
+                            after.reference(),
+                            repetition(before.link(), after.link())))
                     instanceof Refused)) {
           cluster.notices.add(
               "The order %s was reissued after the restore point, but its earlier link works again."
@@ -78,6 +81,17 @@ record Revocations(OfflineCluster cluster, ShardView later) {
         }
       }
     }
+  }
+
+  /** The link to apply again. Codes that the later reissues have kept must stay valid. */
+  private static OrderLink repetition(OrderLink before, OrderLink after) {
+    return after.codesFromSeconds() == before.codesFromSeconds()
+        ? new OrderLink(
+            after.generation(),
+            after.keyHash(),
+            AdvanceOrderLink.KEEP_CODES,
+            after.recipientErased())
+        : after;
   }
 
   /** Sessions are not stored, so those from before the restore point end too. */

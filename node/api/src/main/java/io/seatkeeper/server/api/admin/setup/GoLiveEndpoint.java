@@ -43,6 +43,7 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
@@ -228,10 +229,14 @@ public final class GoLiveEndpoint {
     if (!exists) {
       submit(catalogue, create);
     }
-    List<WorkspaceKey> wanted =
-        List.of(
-            new WorkspaceKey("secret", true, create.secretKeyHash(), 0),
-            new WorkspaceKey("public", false, create.publicKeyHash(), 0));
+    List<WorkspaceKey> wanted = new ArrayList<>(find(live).keys());
+    wanted.removeIf(
+        key ->
+            key.name().equals("secret")
+                || key.name().equals("public")
+                || GlobalWorkspaces.isStandIn(key));
+    wanted.add(new WorkspaceKey("secret", true, create.secretKeyHash(), 0));
+    wanted.add(new WorkspaceKey("public", false, create.publicKeyHash(), 0));
     for (Command step = GlobalWorkspaces.nextStep(find(live), wanted);
         step != null;
         step = GlobalWorkspaces.nextStep(find(live), wanted)) {

@@ -77,7 +77,7 @@ final class KeyUpkeep {
   private void ensureSigningKey(String workspace) throws InterruptedException {
     SigningKeys.Version newest =
         keyring.of(workspace).versions().reversed().stream()
-            .filter(SigningKeys.Version::active)
+            .filter(version -> version.active() && !version.ended())
             .findFirst()
             .orElse(null);
     if (newest == null) {

@@ -1,8 +1,10 @@
 package io.seatkeeper.server.api.admin.staff;
 
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
@@ -61,8 +63,14 @@ public final class StaffLogin {
       throws InterruptedException {
     StoredAccount stored = verifyPassword(exchange, mail, password, clientNetwork(exchange));
     StaffAccount account = stored.account();
-    if (account.secondFactor().enabled()) {
-      requireSecondFactor(stored, code);
+    while (stored.account().secondFactor().enabled() && !tryCode(stored, code)) {
+      // Hashing takes long enough for a colleague or a background task to change the account.
+      personalData.catchUp(stored.workspace());
+      stored =
+          store
+              .byId(account.id())
+              .filter(now -> now.account().password().equals(account.password()))
+              .orElseThrow(StaffLogin::loginFailure);
     }
     store.syncGrants();
     Credential credential = keys.staffCredential(store.workspace(), account.grant());
@@ -149,6 +157,16 @@ public final class StaffLogin {
     if (!hashing.tryAcquire(QUEUE_SECONDS, TimeUnit.SECONDS)) {
       throw Problems.overloaded(2).toException();
     }
+  }
+
+  /** Returns false if the account has changed since it was read. */
+  private boolean tryCode(StoredAccount stored, @Nullable String code) throws InterruptedException {
+    return OrderOperations.tryRun(
+        () -> {
+          requireSecondFactor(stored, code);
+          return stored;
+        },
+        Rejection.PAPER_CHANGED);
   }
 
   /**

@@ -18,6 +18,8 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The routes and tasks for buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {
+  private final OrderReissuer reissuer;
+
   public BuyersFeature(
       ApiContext context,
       OrderService orders,
@@ -31,16 +33,15 @@ public final class BuyersFeature extends ApiFeature {
       CheckoutGuard checkoutGuard,
       MarketingConsents consents,
       EventDetailsStore eventDetails,
-      EndedKeyTask.Recipients recipients,
+      OrderReissuer.Recipients recipients,
       DisputeStore disputes) {
     PersonalDataStore personalData = context.personalData();
-    OrderReissuer reissuer = new OrderReissuer(orders, personalData, notifications, context.time());
+    reissuer = new OrderReissuer(orders, personalData, notifications, recipients, context.time());
     schedule(
         new EndedKeyTask(
                 context.shards(),
                 orders,
                 reissuer,
-                recipients,
                 eventDetails,
                 context.background().newShare("reissue"),
                 context.time())
@@ -96,5 +97,9 @@ public final class BuyersFeature extends ApiFeature {
                 context.background(),
                 context.time())
             ::start);
+  }
+
+  public OrderReissuer reissuer() {
+    return reissuer;
   }
 }

@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.ScannerTokenExpiry;
 import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
@@ -40,17 +41,10 @@ public final class EndedKeyTask {
   private final ShardRouter shards;
   private final OrderService orders;
   private final OrderReissuer reissuer;
-  private final Recipients recipients;
   private final EventDetailsStore eventDetails;
   private final BackgroundBudget.Share budget;
   private final TimeSource time;
   private final Map<String, Pass> lastPasses = new HashMap<>();
-
-  /** The people to whom an order's tickets were transferred. */
-  @FunctionalInterface
-  public interface Recipients {
-    void resendTickets(LoadedOrder order) throws InterruptedException;
-  }
 
   private record Pass(long endedKeys, long repeatAtNanos) {}
 
@@ -58,14 +52,12 @@ public final class EndedKeyTask {
       ShardRouter shards,
       OrderService orders,
       OrderReissuer reissuer,
-      Recipients recipients,
       EventDetailsStore eventDetails,
       BackgroundBudget.Share budget,
       TimeSource time) {
     this.shards = shards;
     this.orders = orders;
     this.reissuer = reissuer;
-    this.recipients = recipients;
     this.eventDetails = eventDetails;
     this.budget = budget;
     this.time = time;
@@ -78,8 +70,7 @@ public final class EndedKeyTask {
   private void run() throws InterruptedException {
     long endedKeys =
         orders.keyring().stored().workspaces().stream()
-            .flatMap(each -> each.versions().stream())
-            .mapToLong(version -> version.ends().size())
+            .mapToLong(each -> StoredSigningKey.endedIds(each.versions()).size())
             .sum();
     for (Shard shard : shards.shards()) {
       Pass last = lastPasses.get(shard.name());
@@ -133,10 +124,8 @@ public final class EndedKeyTask {
 
   private void reissue(EventView event, OrderView listed) throws InterruptedException {
     LoadedOrder order = orders.findIfReadable(event.workspace(), event.key(), listed.reference());
-    if (order != null && order.keys().hasEndedKey(order.order())) {
-      // First, because a reissued order is not visited again.
-      recipients.resendTickets(order);
-      var _ = reissuer.reissue(order);
+    if (order != null) {
+      reissuer.replaceEndedKey(order);
     }
   }
 }

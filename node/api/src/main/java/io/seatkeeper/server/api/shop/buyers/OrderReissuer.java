@@ -1,15 +1,12 @@
 package io.seatkeeper.server.api.shop.buyers;
 
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.OrderLinks;
 import io.seatkeeper.server.auth.CurrentApiKey;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -26,30 +23,40 @@ public final class OrderReissuer {
   private final OrderLinks links;
   private final PersonalDataStore personalData;
   private final NotificationService notifications;
+  private final Recipients recipients;
 
-  public OrderReissuer(
+  /** The people to whom an order's tickets were transferred. */
+  @FunctionalInterface
+  public interface Recipients {
+    void resendTickets(LoadedOrder order) throws InterruptedException;
+  }
+
+  OrderReissuer(
       OrderService orders,
       PersonalDataStore personalData,
       NotificationService notifications,
+      Recipients recipients,
       TimeSource time) {
     this.orders = orders;
     this.links = new OrderLinks(orders, personalData, time);
     this.personalData = personalData;
     this.notifications = notifications;
+    this.recipients = recipients;
   }
 
   /**
-   * Reissues an order, and emails its buyer if that has had tickets or payment instructions. A
-   * repeated call with the same snapshot of the order reissues it only once.
-   *
-   * @return the order with its new link
-   * @throws ProblemException before feature version 31
+   * Reissues an order if its signing key has ended, and emails everybody who has had its tickets or
+   * payment instructions. A repeated call with the same snapshot of the order reissues it only
+   * once.
    */
-  public LoadedOrder reissue(LoadedOrder order) throws InterruptedException {
-    CommandVersionGuard.requireFeature(order.event().shard(), VersionedFeature.ORDER_REISSUES);
-    int generation = order.order().link().generation() + 1;
-    notifications.queueReissue(order, generation);
-    return links.advanceTo(order, generation);
+  void replaceEndedKey(LoadedOrder order) throws InterruptedException {
+    if (order.keys().hasEndedKey(order.order())) {
+      int generation = order.order().link().generation() + 1;
+      // The emails are queued first, because a reissued order is not visited again.
+      recipients.resendTickets(order);
+      notifications.queueReissue(order, generation);
+      links.replaceKeys(order, generation);
+    }
   }
 
   /** Completes a reissue that a buyer's record has begun. */
@@ -74,6 +81,10 @@ public final class OrderReissuer {
       beforeErasure(event.workspace(), before);
     }
     boolean reissues = needsReissue(order, before, buyer.mail());
+    if (reissues && order.keys().hasEndedKey(order.order())) {
+      // This reissue takes the place of the one that the ended key is waiting for.
+      recipients.resendTickets(order);
+    }
     int generation = order.order().link().generation() + (reissues ? 1 : 0);
     personalData.saveBuyer(
         event.workspace(),

@@ -122,7 +122,7 @@ record CheckInList(
           }
         }
         if (TicketEligibility.hasTickets(order)) {
-          if (order.link().generation() > 0) {
+          if (order.link().codesFromSeconds() > 0) {
             reissued.add(
                 new ReissuedOrder(
                     TicketCode.orderNumber(order.reference()), order.link().codesFromSeconds()));

@@ -45,18 +45,26 @@ public final class OrderLinks {
    * done. The buyer's record must name the generation first.
    */
   public LoadedOrder advanceTo(LoadedOrder found, int generation) throws InterruptedException {
+    return advance(found, generation, found.event().shard().read(ShardView::wallMillis) / 1000);
+  }
+
+  /**
+   * The same for an order whose signing key has ended. That has withdrawn its earlier codes
+   * already, and those that staff have printed since must stay valid.
+   */
+  public void replaceKeys(LoadedOrder found, int generation) throws InterruptedException {
+    var _ = advance(found, generation, AdvanceOrderLink.KEEP_CODES);
+  }
+
+  private LoadedOrder advance(LoadedOrder found, int generation, long codesFromSeconds)
+      throws InterruptedException {
     OrderView order = found.order();
     if (order.link().generation() >= generation) {
       return found;
     }
     // Before, so that an interrupted reissue leaves none; after, for one that was sent meanwhile.
     endInvitations(order);
-    submit(
-        found,
-        found
-            .keys()
-            .reissuedLink(
-                order, generation, found.event().shard().read(ShardView::wallMillis) / 1000));
+    submit(found, found.keys().reissuedLink(order, generation, codesFromSeconds));
     LoadedOrder reissued = orders.findLatest(found.event(), order.reference());
     endInvitations(reissued.order());
     return reissued;

@@ -3,7 +3,12 @@ package io.seatkeeper.server.api.admin.setup;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Command.AddKey;
 import io.seatkeeper.core.command.Command.CreateEvent;
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.KeyRole;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.MovingNode;
 import io.seatkeeper.server.http.OperatorKey;
 import io.seatkeeper.server.http.TestServer;
@@ -148,6 +153,20 @@ class RealWorkspaceTest {
     assertThat(server.get("/v1/connections").json("moving")).isEqualTo(true);
 
     assertMoved(startRealSale());
+  }
+
+  @Test
+  void shouldKeepAKeyThatTheOperatorAddedWhileGoingLiveWasInterrupted() {
+    node.loseAfter(CreateEvent.class);
+    assertThat(server.post(PATH, WISH).status()).isEqualTo(500);
+    String key = WorkspaceKeys.formatKey(Mode.LIVE, true, new byte[32]);
+    AddKey add =
+        new AddKey("real", "shop", true, WorkspaceKeys.storedHash(key, true), KeyRole.OWNER);
+    var _ = server.shard().submit(Request.unkeyed(add)).join();
+
+    startRealSale();
+
+    assertThat(read(key, "/v1/keys").body()).contains("shop");
   }
 
   @Test

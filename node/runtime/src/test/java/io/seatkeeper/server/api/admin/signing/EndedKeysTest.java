@@ -4,6 +4,7 @@ import static io.seatkeeper.server.api.admin.signing.KeyRotationTest.rotate;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
@@ -17,6 +18,7 @@ import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.testsupport.Until;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,6 +55,54 @@ class EndedKeysTest {
       assertThat(Credentials.opens(gala.on(again), kept.order(), valid)).isTrue();
       assertThat(Credentials.opens(gala.on(again), order.order(), ended)).isFalse();
     }
+  }
+
+  @Test
+  void shouldKeepATicketValidThatWasPrintedBeforeItsOrderWasReissued() {
+    try (TestServer node = TestServer.start(folder)) {
+      TestShop gala = TestShop.open(node, "gala");
+      Opened order = gala.buy("Stalls-A-1");
+      rotate(node, true);
+      String printed = Credentials.ticketOf(gala, order);
+
+      awaitReissue(node, order);
+
+      assertThat(Credentials.ticketOf(gala, order)).isEqualTo(printed);
+      assertThat(Credentials.scans(node, printed)).isTrue();
+    }
+  }
+
+  @Test
+  void shouldEndAVersionThatAnOverlappingRotationSealedWithTheOldSealingKey() {
+    try (TestServer node = TestServer.start(folder)) {
+      TestShop gala = TestShop.open(node, "gala");
+      String workspace = node.shard().read(ShardView::workspaces).getFirst().workspace();
+      StoredSigningKey first =
+          node.shard().read(view -> StoredSigningKey.listOf(view, workspace)).getFirst();
+      rotate(node, true);
+      StoredSigningKey late =
+          new StoredSigningKey(
+              "0000000f",
+              first.secret(),
+              first.ticketKey(),
+              node.time().millis() + 1000,
+              true,
+              List.of());
+
+      var _ = node.shard().submit(Request.unkeyed(late.storeCommand(workspace))).join();
+
+      Until.holds("the node knows it", () -> states(node).size() == 3);
+      assertThat(states(node)).containsExactly("ended", "current", "ended");
+      assertThat(Credentials.issuedBy(gala, "Stalls-A-1").acceptedBy(gala))
+          .isEqualTo(Credentials.ALL);
+    }
+  }
+
+  private static List<String> states(TestServer node) {
+    return new JsonObject(node.get("/v1/signing-keys").body())
+        .getJsonArray("items").stream()
+            .map(each -> ((JsonObject) each).getString("state"))
+            .toList();
   }
 
   private static void awaitReissue(TestServer node, Opened order) {

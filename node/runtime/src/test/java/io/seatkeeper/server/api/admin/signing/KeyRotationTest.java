@@ -17,10 +17,12 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -129,6 +131,40 @@ class KeyRotationTest {
       assertThat(before.acceptedBy(gala.on(again))).containsExactly("order link", "ticket");
       assertThat(Credentials.issuedBy(gala.on(again), "Stalls-A-2").acceptedBy(gala.on(again)))
           .isEqualTo(Credentials.ALL);
+    }
+  }
+
+  @Test
+  void shouldStartAndKeepTheLineIfASealingKeyIsMistyped() throws IOException {
+    TestServer node = TestServer.start(folder);
+    TestShop gala = TestShop.open(node, "gala");
+    Credentials before = Credentials.issuedBy(gala, "Stalls-A-1");
+    node.close();
+    Path file = folder.resolve(SealingKeys.FILE);
+    String right = Files.readString(file);
+    String mistyped = SavedKeys.of(node).ids().getFirst() + " " + "A".repeat(43) + "=\n";
+    Files.writeString(file, mistyped);
+
+    try (TestServer again = node.joinedBy(TestServer.config(folder))) {
+      assertThat(Files.readString(file)).startsWith(mistyped);
+      Files.writeString(file, right, StandardOpenOption.APPEND);
+
+      Until.holds(
+          "the corrected key is used",
+          () -> before.acceptedBy(gala.on(again)).contains("scanner token"));
+    }
+  }
+
+  @Test
+  void shouldAskToEndTheOldKeysOnceFiftyAreValid() {
+    try (TestServer node = TestServer.start(folder)) {
+      for (int version = 2; version <= 50; version++) {
+        rotate(node, false);
+      }
+
+      assertThat(node.post("/v1/signing-keys", "{}").body()).contains("At most 50 versions");
+      rotate(node, true);
+      rotate(node, false);
     }
   }
 
