@@ -7,7 +7,9 @@ import static io.seatkeeper.systemtests.TwoCells.open;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
@@ -16,12 +18,14 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestVenue;
+import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +111,29 @@ class RestoredCellTest {
                   == 3);
     }
     assertThat(west.on(cells.eu).state(order)).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldEndOldKeysAgainInAPrimaryCellThatWasRestoredToTheMiddleOfTheirEnd() {
+    succeeded(cells.eu.post("/v1/signing-keys", "{\"endOld\":true}"));
+    WorkspaceView workspace = cells.eu.shard().read(ShardView::workspaces).getFirst();
+    Supplier<StoredSigningKey> newest =
+        () ->
+            cells
+                .eu
+                .shard()
+                .read(view -> StoredSigningKey.listOf(view, workspace.workspace()))
+                .getLast();
+    StoredSigningKey complete = newest.get();
+
+    var _ =
+        cells
+            .eu
+            .shard()
+            .submit(Request.unkeyed(complete.ending(List.of()).storeCommand(workspace.workspace())))
+            .join();
+
+    Until.holds("the other cell has returned the end", () -> newest.get().equals(complete));
   }
 
   @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** A leaked key is replaced on three nodes while buyers are at it. */
+/** Keys are replaced on three nodes during a sale. */
 @Isolated
 @Timeout(240)
 @Tag("slow")
@@ -45,6 +45,24 @@ class RevokedKeyTest {
         }
         buyers.awaitMore(ENOUGH, PATIENCE);
 
+        buyers.whileTheyWait(() -> buyers.assertShownBy(shop, cluster.urls().getFirst()));
+      }
+    }
+  }
+
+  @Test
+  void shouldRotateTheSigningKeyWithoutRefusingABuyer() throws Exception {
+    try (RunningCluster cluster = RunningCluster.stable(folder, "")) {
+      cluster.putOnSale("night", VENUE);
+      try (ClusterClient shop = new ClusterClient(cluster.urls(), cluster.secretKey(), ANSWER);
+          SteadyBuyers buyers = SteadyBuyers.start(shop, "night", VENUE.seatLabels())) {
+        buyers.awaitMore(ENOUGH, PATIENCE);
+
+        assertThat(cluster.admin("keys", "n2", "--rotate")).contains("keep working");
+        buyers.awaitMore(ENOUGH, PATIENCE);
+
+        assertThat(shop.get(cluster.urls().getFirst(), "/v1/signing-keys", "").body())
+            .contains("current", "retired");
         buyers.whileTheyWait(() -> buyers.assertShownBy(shop, cluster.urls().getFirst()));
       }
     }

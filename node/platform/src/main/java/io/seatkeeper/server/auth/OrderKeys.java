@@ -37,8 +37,7 @@ public final class OrderKeys {
   private static final Pattern TYPED = Pattern.compile("[A-Z0-9]{8}");
 
   // The parts of an idempotency id, in hexadecimal digits. Orders of the original key have 32
-  // digits
-  // that depend on the request alone.
+  // digits that depend on the request alone.
   private static final int REQUEST_DIGITS = 16;
   private static final int VERSION_DIGITS = 8;
   private static final int HASH_DIGITS = 24;
@@ -52,7 +51,7 @@ public final class OrderKeys {
   }
 
   /**
-   * What the keys of an order depend on.
+   * The fields of an order from which its keys are derived.
    *
    * @param idempotencyId empty for a booking without an order
    */
@@ -213,7 +212,7 @@ public final class OrderKeys {
         generation, storedForm(version, orderKey(version, next)), codesFromSeconds, false);
   }
 
-  /** What an order stores of its key: the version that has signed it, and a hash. */
+  /** The stored form of an order key: the version that has signed it, and a hash. */
   private static String storedForm(SigningKeys.Version version, String key) {
     byte[] hash = WorkspaceKeys.sha256().digest(key.getBytes(UTF_8));
     return version.id() + HexFormat.of().formatHex(hash, 0, HASH_DIGITS / 2);
@@ -245,8 +244,8 @@ public final class OrderKeys {
   }
 
   /**
-   * What a payment provider gets in place of the key. It shows only the payment's result. A restore
-   * recognises its payments by it, so it needs no sealing key.
+   * The token that a payment provider gets in place of the key. It shows only the payment's result.
+   * A restore recognises its payments by it, so it needs no sealing key.
    */
   public String returnToken(String group, String reference) {
     return encode(sign(salt, "return-token", group, (reference + '\0').getBytes(UTF_8)));

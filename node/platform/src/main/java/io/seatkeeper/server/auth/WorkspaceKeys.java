@@ -57,7 +57,7 @@ public record WorkspaceKeys(String workspace, Mode mode, String secretKey, Strin
   }
 
   /**
-   * What a workspace stores of a new key.
+   * The stored form of a new key.
    *
    * @param seals whether the feature version has {@linkplain BuyerSecrets verifiers}
    */

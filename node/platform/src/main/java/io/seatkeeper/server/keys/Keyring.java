@@ -43,7 +43,7 @@ public final class Keyring {
   private volatile Set<String> missingBuyerSecrets = Set.of();
 
   /**
-   * What the catalogue says about keys.
+   * The keys that the catalogue stores.
    *
    * @param seals whether its feature version has sealed secrets
    */

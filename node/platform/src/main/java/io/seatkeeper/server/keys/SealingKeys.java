@@ -44,7 +44,7 @@ public final class SealingKeys {
 
   private final Map<String, byte[]> byId;
 
-  /** What a stored secret is worth to its owner, and to somebody who has a backup. */
+  /** Whether a stored secret is protected from the holder of a backup, and can still be opened. */
   public enum Condition {
     /** It is sealed, or there is none. */
     SAFE,

@@ -24,6 +24,9 @@ public final class SigningKeys {
   /** A workspace that is created with a value of this length never signs with it. */
   public static final int SALT_BYTES = 16;
 
+  /** Much longer than a new version takes to reach every node. */
+  private static final Duration PROPAGATION = Duration.ofMinutes(10);
+
   private final Bytes salt;
   private final LongSupplier nowMillis;
   private volatile List<Version> versions;
@@ -137,6 +140,19 @@ public final class SigningKeys {
   /** The oldest version that can sign, for secrets that a rotation must not change. */
   public Version lasting() {
     return firstThatSigns(versions.stream());
+  }
+
+  /**
+   * The same for the secrets of one event. Every backup has the {@link #ORIGINAL}, so it is left to
+   * the events that may have used it already.
+   */
+  public Version lastingFor(long eventCreatedMillis) {
+    return firstThatSigns(
+        versions.stream()
+            .filter(
+                version ->
+                    !version.id.equals(ORIGINAL)
+                        || version.untilMillis >= eventCreatedMillis - PROPAGATION.toMillis()));
   }
 
   /** Returns the first of some versions that can sign, or throws a temporary error. */

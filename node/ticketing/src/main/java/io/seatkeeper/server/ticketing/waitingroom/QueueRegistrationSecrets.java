@@ -1,9 +1,12 @@
 package io.seatkeeper.server.ticketing.waitingroom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
-import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.auth.SignedPromoCodes;
 import io.seatkeeper.server.json.Base64Url;
+import io.seatkeeper.server.keys.SigningKeys;
 import io.seatkeeper.server.text.NormalizedText;
 import java.net.IDN;
 import java.security.MessageDigest;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Derives the secrets of people registered for an event's queue. The same person always gets the
  * same secret and every node can verify it, so nothing is stored about anyone.
  */
-public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) {
+public record QueueRegistrationSecrets(SigningKeys.Version key, String event) {
 
   private static final int NAME_BYTES = 8;
   private static final Set<String> GMAIL = Set.of("gmail.com", "googlemail.com");
@@ -45,6 +48,12 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
     return secretFor("code " + code);
   }
 
+  /** The secret of a buyer whom a shop has signed. */
+  public byte[] secretForSignedBuyer(String buyer) {
+    byte[] mac = Hmac.sign(key, ("line\n" + event + "\n" + buyer).getBytes(UTF_8));
+    return Arrays.copyOf(mac, QueueDrawHasher.SECRET_BYTES);
+  }
+
   /** The codes that an organiser hands out. */
   public SignedPromoCodes codes() {
     return new SignedPromoCodes(Base64Url.of(derive("codes")));
@@ -70,6 +79,6 @@ public record QueueRegistrationSecrets(HoldTokenSigner workspace, String event) 
   }
 
   private byte[] derive(String what) {
-    return workspace.deriveSecret("registration\n" + event + "\n" + what);
+    return Hmac.sign(key, ("registration\n" + event + "\n" + what).getBytes(UTF_8));
   }
 }

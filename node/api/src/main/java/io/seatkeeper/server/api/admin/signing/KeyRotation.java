@@ -29,7 +29,7 @@ final class KeyRotation {
   private final Cells cells;
   private final TimeSource time;
 
-  /** What a rotation does besides signing new credentials with the new version. */
+  /** The credentials that a rotation affects. */
   enum Scope {
     /** Tickets keep their key, which other people's scanners may have been given for good. */
     WITHOUT_TICKETS,

@@ -24,7 +24,6 @@ import io.seatkeeper.server.ticketing.waitingroom.PlaceInLine;
 import io.seatkeeper.server.ticketing.waitingroom.ProofOfWork;
 import io.seatkeeper.server.ticketing.waitingroom.QueueJoinBatcher;
 import io.seatkeeper.server.ticketing.waitingroom.RecentJoins;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +90,7 @@ public final class QueueJoinEndpoint {
     }
     byte[] secret =
         body.buyer() != null
-            ? signedBuyerSecret(exchange, status.event(), body.buyer(), body.buyerSignature())
+            ? signedBuyerSecret(exchange, status, body.buyer(), body.buyerSignature())
             : body.registration() != null ? verifyRegistration(status, body.registration()) : null;
     byte[] slip =
         secret == null
@@ -213,7 +212,8 @@ public final class QueueJoinEndpoint {
 
   /** Deterministic, so that a signed buyer has only one queue position. */
   private static byte[] signedBuyerSecret(
-      Exchange exchange, EventMetadata event, String buyer, @Nullable String signature) {
+      Exchange exchange, QueueStatusCache.Status status, String buyer, @Nullable String signature) {
+    EventMetadata event = status.event();
     Credential credential = exchange.credentialFor(event.workspace());
     if (credential == null) {
       throw Problem.of(
@@ -224,7 +224,6 @@ public final class QueueJoinEndpoint {
     }
     event.checkAccess(credential);
     PublicKeyRestrictions.verifyBuyer(credential, buyer, signature);
-    byte[] mac = credential.tokens().deriveSecret("line\n" + event.key() + "\n" + buyer);
-    return Arrays.copyOf(mac, QueueDrawHasher.SECRET_BYTES);
+    return status.registrations().secretForSignedBuyer(buyer);
   }
 }

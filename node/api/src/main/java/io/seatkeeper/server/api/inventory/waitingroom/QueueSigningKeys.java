@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.inventory.waitingroom;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.outcome.Outcome.SlipsLogged;
 import io.seatkeeper.core.waitingroom.JoinBatch;
@@ -7,7 +9,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.auth.HoldTokenSigner;
+import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.keys.Keyring;
@@ -40,18 +42,18 @@ final class QueueSigningKeys {
   /** May block. */
   SigningKey signingKey(EventMetadata metadata) {
     return keyPairs.computeIfAbsent(
-        keyring.of(metadata.workspace()).lasting(),
-        version -> SigningKey.ofQueues(version.secretBytes()));
+        versionOf(metadata), version -> SigningKey.ofQueues(version.secretBytes()));
   }
 
   /** May block. */
   QueueRegistrationSecrets registrationSecrets(EventMetadata metadata) {
-    return new QueueRegistrationSecrets(signer(metadata), metadata.key());
+    return new QueueRegistrationSecrets(versionOf(metadata), metadata.key());
   }
 
   /** Returns the secret that signs requests to the organiser's SMS service. */
   WebhookSecret smsSecret(EventMetadata metadata) {
-    return new WebhookSecret(signer(metadata).deriveSecret("line texts"));
+    return new WebhookSecret(
+        Hmac.sign(keyring.of(metadata.workspace()).lasting(), "line texts".getBytes(UTF_8)));
   }
 
   /** Signs the receipt for a committed batch. */
@@ -71,7 +73,9 @@ final class QueueSigningKeys {
         Base64Url.of(batch.root()), batch.people(), now, receipt.sign(signingKey(metadata)));
   }
 
-  private HoldTokenSigner signer(EventMetadata metadata) {
-    return new HoldTokenSigner(metadata.workspace(), keyring.of(metadata.workspace()));
+  private SigningKeys.Version versionOf(EventMetadata metadata) {
+    return keyring
+        .of(metadata.workspace())
+        .lastingFor(metadata.read((_, event) -> event.createdWallMillis()));
   }
 }

@@ -90,6 +90,19 @@ class LineRegistrationTest {
   }
 
   @Test
+  void shouldKeepARegistrationUntilTheOldSigningKeysAreEnded() {
+    TestLine line = line("{'code':true}");
+    String code = code(line);
+    String before = registered(line, code);
+
+    succeeded(server.post("/v1/signing-keys", "{}"));
+    assertThat(registered(line, code)).isEqualTo(before);
+
+    succeeded(server.post("/v1/signing-keys", "{\"endOld\":true}"));
+    assertThat(line.ask(REGISTER, "{'code':'" + code + "'}").code()).isEqualTo("CODE_UNKNOWN");
+  }
+
+  @Test
   void shouldSendNoLinkForACancelledEvent() {
     TestLine line = line("{'mail':true}");
     succeeded(line.put("/calling-off", "{'note':'Storm.'}"));
