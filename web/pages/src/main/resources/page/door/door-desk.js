@@ -4,13 +4,14 @@ import { DoorEvent } from './door-event.js';
 import { DoorRefusal, askNode } from './door-link.js';
 import { IN, OUT, UNDONE } from './door-scans.js';
 import { DoorStore } from './door-store.js';
-import { TicketCheck } from './ticket-code.js';
+import { TicketCheck, unverifiedCode } from './ticket-code.js';
 import { importedTicketOf, oldTicketOf, verdictOn } from './door-verdict.js';
 
 /**
  * @typedef {import('./door-verdict.js').Verdict} Verdict
  * @typedef {import('./door-scans.js').Ticket} Ticket
- * @typedef {{entrance: string, until: string, now: number, ticketKey: string, ticketKeys?: import('./ticket-code.js').TicketKey[], events: import('./door-event.js').About[]}} Door
+ * @typedef {{entrance: string, until: string, now: number, ticketKey: string, events: import('./door-event.js').About[]} & Keys} Door
+ * @typedef {{ticketKeys?: import('./ticket-code.js').TicketKey[], endedTicketKeys?: string[]}} Keys absent from a node of an earlier release
  * @typedef {{pass: string, phone: string, event: string, scans: string[]}} Left scans of a door where the phone stood before
  * @typedef {{event: DoorEvent, ticket: Ticket}} Twice
  */
@@ -19,6 +20,12 @@ const PLACES_EVERY_MILLIS = 10_000;
 
 /** Who was not heard for so long is asked for the time first. */
 const SILENT_MILLIS = 30_000;
+
+/** No genuine ticket is further ahead of the phone's clock. */
+const CLOCK_ERROR_MILLIS = 3_600_000;
+
+/** How old the keys may be when they arrive. */
+const KEYS_AGE_MILLIS = 15_000;
 
 /**
  * Gives null if a request needs an unreachable cell, so that the events of other cells still synchronise.
@@ -53,10 +60,14 @@ export class DoorDesk {
     /** Whether an event's cell was unreachable at the last attempt. */
     this.cutOff = false;
     this.placesAt = 0;
+    /** When the phone got the ticket keys last, by the node's clock; 0 for not since the page was opened. */
+    this.keysAt = 0;
     /** Tickets that came in twice, of which nobody was told yet. @type {Twice[]} */
     this.alarms = [];
     /** Passes that were ended before their time. @type {Set<string>} */
     this.ended = new Set();
+    /** Whether the phone has no door because its last scanner code has ended. */
+    this.wasClosed = false;
   }
 
   /** Whether the pass has ended. */
@@ -92,6 +103,7 @@ export class DoorDesk {
       return;
     }
     if (!pass) {
+      this.wasClosed = (await this.store.read('left')) !== undefined;
       return;
     }
     const asked = Date.now();
@@ -119,8 +131,7 @@ export class DoorDesk {
         left.push({ pass: kept.pass, phone: kept.phone, event, scans });
       }
     }
-    await this.store.clear();
-    await this.store.keep('left', left);
+    await this.store.keepOnly('left', left);
   }
 
   /** Forgets what the buyers of shows that are over are called. */
@@ -138,7 +149,7 @@ export class DoorDesk {
       return;
     }
     // A door that an earlier release has stored on the phone has only one key.
-    this.check = new TicketCheck(door.ticketKeys ?? [{ publicKey: door.ticketKey, retired: false }]);
+    this.check = new TicketCheck(door.ticketKeys ?? [{ publicKey: door.ticketKey, retired: false }], door.endedTicketKeys);
     const events = door.events.map((about) => new DoorEvent(about, this.phone, door.entrance, this.store));
     await Promise.all(events.map((event) => event.load()));
     this.events = events;
@@ -147,7 +158,11 @@ export class DoorDesk {
 
   /** After the show the phone knows nobody any more; what it has not told yet it keeps. */
   async forget() {
-    await this.leave(await this.store.read('door'));
+    const kept = await this.store.read('door');
+    // Another tab may have opened the next code already.
+    if (kept?.pass === this.pass) {
+      await this.leave(kept);
+    }
     this.events = [];
   }
 
@@ -196,20 +211,21 @@ export class DoorDesk {
       const chartVersion = house?.chartVersion ?? 0;
       const list = await unlessCutOff(askNode('/places', { pass: this.pass, event: event.about.event, chartVersion, versions }));
       if (list) {
-        await this.learnKeys(list.ticketKeys);
+        await this.learnKeys(list);
+        this.keysAt = this.clock.now();
         await event.learn(list);
       }
     }
     this.placesAt = Date.now();
   }
 
-  /** @param {import('./ticket-code.js').TicketKey[] | undefined} ticketKeys absent from a node of an earlier release */
-  async learnKeys(ticketKeys) {
+  /** @param {Keys} keys */
+  async learnKeys({ ticketKeys, endedTicketKeys }) {
     if (this.door && ticketKeys && JSON.stringify(ticketKeys) !== JSON.stringify(this.check?.keys)) {
-      const check = new TicketCheck(ticketKeys);
+      const check = new TicketCheck(ticketKeys, endedTicketKeys);
       await check.verifier;
       this.check = check;
-      this.door = { ...this.door, ticketKeys };
+      this.door = { ...this.door, ticketKeys, endedTicketKeys };
       await this.keep(this.door);
     }
   }
@@ -218,20 +234,19 @@ export class DoorDesk {
   async sendLeft() {
     /** @type {Left[]} */
     const left = (await this.store.read('left')) ?? [];
-    const later = [];
     for (const each of left) {
       const isHere = this.door?.events.some(({ event }) => event === each.event);
-      if (!(await this.isSent(each, each.pass)) && !(isHere && await this.isSent(each, this.pass))) {
-        later.push(each);
+      if (await this.isSent(each, each.pass) || (isHere && await this.isSent(each, this.pass))) {
+        // Another tab may have added scans during the request.
+        /** @type {Left[]} */
+        const now = await this.store.read('left');
+        await this.store.keep('left', now.filter(({ phone, event }) => phone !== each.phone || event !== each.event));
       }
-    }
-    if (left.length > 0) {
-      await this.store.keep('left', later);
     }
   }
 
   /**
-   * Sends them with a pass; false when it was ended: then the next one for that event does.
+   * Sends them with a pass. Returns false if they must be kept, for another attempt or for the event's next pass.
    * @param {Left} left
    * @param {string} pass
    */
@@ -244,12 +259,11 @@ export class DoorDesk {
         if (!(refusal instanceof DoorRefusal) || refusal.status === 0 || refusal.status === 429 || refusal.status >= 500) {
           throw refusal;
         }
-        if (refusal.code === 'DOOR_PASS_OVER') {
+        if (refusal.endsPass) {
           this.ended.add(pass);
-          return false;
         }
-        // The event is gone: nobody wants to know.
-        return true;
+        // Only a deleted event has no use for its scans.
+        return refusal.code === 'EVENT_UNKNOWN';
       }
     }
     return !this.ended.has(pass);
@@ -273,7 +287,15 @@ export class DoorDesk {
     if (verdict.isNew || verdict.reason === 'notOurs') {
       this.placesAt = 0;
     }
-    return verdict;
+    return verdict.reason === 'notOurs' && this.isNewerThanList(text) ? { ...verdict, reason: 'unchecked' } : verdict;
+  }
+
+  /** Whether a code claims to have been issued for this door since the phone got its list and keys. @param {string} text */
+  isNewerThanList(text) {
+    const code = unverifiedCode(text);
+    // A list has the time of the last change, which can be long before the phone got it.
+    return code !== null && code.seconds * 1000 > this.keysAt - KEYS_AGE_MILLIS && code.seconds * 1000 < this.clock.now() + CLOCK_ERROR_MILLIS
+      && this.events.some(({ about, places }) => about.number === code.event && code.seconds > places.seconds);
   }
 
   /** Whether a text is a barcode from another system. @param {string} text */

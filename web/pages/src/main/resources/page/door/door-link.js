@@ -14,6 +14,11 @@ export class DoorRefusal extends Error {
     this.status = status;
     this.code = code;
   }
+
+  /** Whether the scanner code has expired, was revoked, or has a signing key that is ended or lost. */
+  get endsPass() {
+    return this.code === 'DOOR_PASS_OVER' || this.code === 'DOOR_PASS_INVALID';
+  }
 }
 
 /**

@@ -84,7 +84,7 @@ class DoorPage extends LitElement {
       // The pass is kept: nobody is to read it off the phone's address bar.
       history.replaceState(null, '', location.pathname);
       if (!this.desk.door) {
-        this.close(text('noPass'));
+        this.close(text(this.desk.wasClosed ? 'over' : 'noPass'));
       } else if (this.desk.isOver) {
         this.close(text('over'));
       } else {
@@ -119,25 +119,31 @@ class DoorPage extends LitElement {
   /** Talks to the node again and again, as long as the page is open. */
   async talk() {
     while (!this.gone.signal.aborted) {
-      await this.desk.talk().catch((refusal) => {
+      await this.desk.talk().catch(async (refusal) => {
         if (!(refusal instanceof DoorRefusal)) {
           throw refusal;
         }
-        if (refusal.code.startsWith('DOOR_PASS_') || refusal.code === 'EVENT_UNKNOWN') {
+        if (refusal.endsPass || refusal.code === 'EVENT_UNKNOWN') {
           this.close(refused(refusal));
         }
-        if (refusal.code === 'DOOR_PASS_OVER') {
-          return this.desk.forget();
+        if (refusal.endsPass) {
+          await this.forget();
         }
       });
       if (this.desk.isOver && this.stage !== 'closed') {
         this.close(text('over'));
-        await this.desk.forget();
+        await this.forget();
       }
       await this.desk.forgetNames();
       this.requestUpdate();
       await new Promise((resolve) => setTimeout(resolve, TALK_EVERY_MILLIS));
     }
+  }
+
+  /** Forgets a closed door, once the scan in progress is stored. */
+  async forget() {
+    await Promise.allSettled([this.busy]);
+    await this.desk.forget();
   }
 
   /** A finger has touched the page: it may use the camera, and sound. */
@@ -319,14 +325,13 @@ class DoorPage extends LitElement {
 }
 
 /** @param {DoorRefusal} refusal */
-function refused({ code, message }) {
+function refused({ code, message, endsPass }) {
+  if (endsPass) {
+    return text('over');
+  }
   switch (code) {
     case '':
       return text('unreachable');
-    case 'DOOR_PASS_INVALID':
-      return text('noPass');
-    case 'DOOR_PASS_OVER':
-      return text('over');
     case 'EVENT_UNKNOWN':
       return text('eventGone');
     default:

@@ -58,8 +58,15 @@ export class DoorStore {
     return this.ask('readwrite', (store) => values.map(([name, value]) => store.put(value, name))[0]);
   }
 
-  /** Forgets everything: names, places and scans of a door that is closed. */
-  clear() {
-    return this.ask('readwrite', (store) => store.clear());
+  /**
+   * Replaces everything with one value, in a single transaction, because the page may be closed at any moment.
+   * @param {string} name
+   * @param {unknown} value
+   */
+  keepOnly(name, value) {
+    return this.ask('readwrite', (store) => {
+      store.clear();
+      return store.put(value, name);
+    }, 'strict');
   }
 }

@@ -4,7 +4,7 @@
  * What is said of a ticket: whether its owner may pass, and why not.
  *
  * @typedef {'in' | 'out' | 'notTicket' | 'notOurs' | 'otherDate' | 'otherTicket' | 'cancelled' | 'resold' | 'moved' | 'transferred'
- *   | 'reissued' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
+ *   | 'reissued' | 'unchecked' | 'alreadyIn' | 'otherEntrance' | 'notIn'} Reason
  * @typedef {{
  *   good: boolean, reason: Reason, event: import('./door-event.js').DoorEvent | null, ticket: import('./door-scans.js').Ticket | null,
  *   label: string, type: string, name: string, isNew: boolean,
@@ -37,8 +37,9 @@ export function verdictOn(text, code, event, entrance, goingOut) {
   const { places } = event;
   const former = places.find(code) ? undefined : places.formerly(code);
   // A reissue affects neither transferred tickets nor barcodes from another system, which have no time.
-  const isWithdrawn = code.seconds > 0 && places.predatesReissue(code);
-  if (isWithdrawn && (former?.reusedSeconds || places.find(code)?.holder === 0)) {
+  const isWithdrawn = code.seconds > 0 && places.predatesReissue(code) && (former?.reusedSeconds || places.find(code)?.holder === 0);
+  // An ended key is also retired, so its codes that are not on the list are refused below.
+  if (isWithdrawn || (code.ended && (former?.reusedSeconds || places.find(code)))) {
     return { ...verdict, reason: 'reissued', label: places.labelOf(code.object) };
   }
   if (former?.reusedSeconds) {

@@ -60,6 +60,8 @@ export function reasonWords({ reason, entry, entrance, place, isNew }) {
       return text('cancelled');
     case 'notIn':
       return text('notIn');
+    case 'unchecked':
+      return text('unchecked');
     case 'notOurs':
       return text('notOurs');
     default:

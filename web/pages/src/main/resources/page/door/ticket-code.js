@@ -14,7 +14,7 @@ const CURVE = { name: 'ECDSA', namedCurve: 'P-256' };
 
 /**
  * A person's place: `event`, `object`, `ordinal` and `order` name it, `seconds` says since when the order has it.
- * @typedef {{event: number, object: number, ordinal: number, order: number, ticketType: number, seconds: number, retired?: boolean}} Code
+ * @typedef {{event: number, object: number, ordinal: number, order: number, ticketType: number, seconds: number, retired?: boolean, ended?: boolean}} Code
  */
 
 /**
@@ -35,6 +35,22 @@ function bytesOf(text) {
  * @param {number} count
  */
 const numberAt = (bytes, from, count) => bytes.subarray(from, from + count).reduce((number, byte) => number * 256 + byte, 0);
+
+/** @param {Uint8Array} bytes @returns {Code} */
+const contentOf = (bytes) => ({
+  event: numberAt(bytes, 0, 4),
+  object: numberAt(bytes, 4, 3),
+  ordinal: numberAt(bytes, 7, 2),
+  order: numberAt(bytes, 9, 5),
+  ticketType: numberAt(bytes, 14, 1),
+  seconds: numberAt(bytes, 15, 4),
+});
+
+/** What a code claims, whoever has signed it; null when it is none. It must admit nobody. @param {string} text */
+export function unverifiedCode(text) {
+  const bytes = bytesOf(text);
+  return bytes && contentOf(bytes);
+}
 
 /** @typedef {(message: Uint8Array<ArrayBuffer>, signature: Uint8Array<ArrayBuffer>) => boolean | Promise<boolean>} Verifier */
 
@@ -57,12 +73,17 @@ async function downloadVerifier(spki) {
 
 /** Checks codes with the public keys of a workspace's tickets. */
 export class TicketCheck {
-  /** @param {TicketKey[]} keys */
-  constructor(keys) {
+  /**
+   * @param {TicketKey[]} keys
+   * @param {string[]} endedKeys those whose tickets are recognised, but not valid
+   */
+  constructor(keys, endedKeys = []) {
     this.keys = keys;
+    /** @type {(TicketKey & {ended?: boolean})[]} */
+    this.signers = [...keys, ...endedKeys.map((publicKey) => ({ publicKey, retired: true, ended: true }))];
     /** Whether codes can be checked offline. Browsers offer Web Crypto only over HTTPS. */
     this.isReady = Boolean(globalThis.crypto?.subtle);
-    this.verifier = Promise.all(keys.map(({ publicKey }) => {
+    this.verifier = Promise.all(this.signers.map(({ publicKey }) => {
       const spki = Uint8Array.from(atob(publicKey), (letter) => letter.charCodeAt(0));
       return this.isReady ? webCryptoVerifier(spki) : downloadVerifier(spki);
     }));
@@ -77,7 +98,7 @@ export class TicketCheck {
   async signerOf(message, signature) {
     for (const [at, verify] of (await this.verifier).entries()) {
       if (await verify(message, signature)) {
-        return this.keys[at];
+        return this.signers[at];
       }
     }
     return null;
@@ -97,16 +118,6 @@ export class TicketCheck {
     message.set(PURPOSE);
     message.set(bytes.subarray(0, CONTENT_BYTES), PURPOSE.length);
     const signer = await this.signerOf(message, bytes.slice(CONTENT_BYTES));
-    return signer
-      ? {
-        event: numberAt(bytes, 0, 4),
-        object: numberAt(bytes, 4, 3),
-        ordinal: numberAt(bytes, 7, 2),
-        order: numberAt(bytes, 9, 5),
-        ticketType: numberAt(bytes, 14, 1),
-        seconds: numberAt(bytes, 15, 4),
-        ...(signer.retired ? { retired: true } : {}),
-      }
-      : null;
+    return signer && { ...contentOf(bytes), ...(signer.retired ? { retired: true } : {}), ...(signer.ended ? { ended: true } : {}) };
   }
 }

@@ -7,7 +7,7 @@ import { renderNewPassword, renderQrCode, renderRecoveryCodes, staffStyle, submi
 import { textsOf } from './texts.js';
 
 /**
- * @typedef {{name: string, mail: string, role: string, totp: boolean, recoveryCodes: number}} Account
+ * @typedef {{name: string, mail: string, role: string, totp: boolean, totpLost: boolean, recoveryCodes: number}} Account
  * @typedef {{secret: string, picture: string, size: number}} TotpSecret
  */
 
@@ -52,7 +52,8 @@ export class OfficeAccount extends OfficePart {
     return account === null ? nothing : html`<div class="stack"><div><h1>${account.name}</h1><p class="hint">${account.mail} · ${text(`roles.${account.role}`)}</p></div>
       <div role="status">${codes ? html`<section class="card stack">${renderRecoveryCodes(codes)}</section>` : nothing}</div>
       ${keyed(codes ?? account.totp, html`<form class="card stack" id="second-factor" @submit=${this.change}><h2>${text('totp')}</h2>
-        <p id="totp-state">${text(account.totp ? 'totpOn' : 'totpOff')} ${text('codesLeft', { count: account.recoveryCodes })}</p>
+        <p id="totp-state" class=${account.totpLost ? 'notice warn' : nothing}>${text(account.totpLost ? 'totpLostAccount' : account.totp ? 'totpOn' : 'totpOff')}
+          ${text('codesLeft', { count: account.recoveryCodes })}</p>
         ${renderPassword()}${secret ? renderEnrolment(secret) : nothing}
         <div class="line">${this.renderActions(account)}</div></form>`)}
       <form class="card stack" id="password-form" @submit=${this.change}><h2>${text('changePassword')}</h2>${renderPassword()}${renderNewPassword()}

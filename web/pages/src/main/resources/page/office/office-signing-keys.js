@@ -16,7 +16,7 @@ const EVERY_MILLIS = 10_000;
 
 /** The signing key and the secrets to replace: all of it on the page for keys, and a notice on the others. */
 export class OfficeSigningKeys extends OfficePart {
-  static properties = { open: { type: Boolean }, keys: { state: true } };
+  static properties = { open: { type: Boolean }, keys: { state: true }, hasMailServer: { state: true } };
 
   static styles = [office, css`
     :host { display: contents; }
@@ -29,6 +29,7 @@ export class OfficeSigningKeys extends OfficePart {
     this.open = false;
     /** @type {SigningKeys | null} */
     this.keys = null;
+    this.hasMailServer = true;
     this.rotating = new WishOnce();
   }
 
@@ -53,6 +54,14 @@ export class OfficeSigningKeys extends OfficePart {
 
   get dialog() {
     return /** @type {HTMLDialogElement} */ (this.renderRoot.querySelector('dialog'));
+  }
+
+  async considerEnding() {
+    // Keys must also be endable while the connections cannot be read.
+    const connections = await this.attempt(() => this.desk.get('/v1/connections').catch(() => null));
+    this.hasMailServer = connections?.mail.setBy !== 'nobody';
+    await this.updateComplete;
+    this.dialog.showModal();
   }
 
   /** @param {boolean} endOld */
@@ -85,15 +94,18 @@ export class OfficeSigningKeys extends OfficePart {
   }
 
   /** @param {SigningKeys} keys */
-  renderRotation({ items }) {
+  renderRotation({ items, toReplace }) {
+    const sendsMail = this.hasMailServer && !toReplace.some(({ kind, reason }) => kind === 'mail' && reason === 'lost');
     const created = items.find(({ state }) => state === 'current')?.created;
     return html`<section class="card stack" id="signing"><div><h2>${text('signing.title')}</h2>
         <p class="hint">${text('signing.hint')}</p></div>
+      <p>${text('signing.offlineScanners')}</p>
+      ${items.some(({ state }) => state === 'lost') ? html`<p class="notice warn" id="signing-lost">${text('signing.lost')}</p>` : nothing}
       ${created ? html`<p id="signing-since">${text('signing.since', { time: when(created) })}</p>` : nothing}
       <div class="line"><button class="plain" id="rotate" ?disabled=${this.busy} @click=${() => this.rotate(false)}>${text('signing.rotate')}</button>
-        <button class="plain" id="consider-ending" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${text('signing.end')}</button></div>
+        <button class="plain" id="consider-ending" ?disabled=${this.busy} @click=${this.considerEnding}>${text('signing.end')}</button></div>
       <dialog aria-labelledby="ending"><div class="stack"><h2 id="ending">${text('signing.ending')}</h2>
-        <ul><li>${text('signing.endsTickets')}</li><li>${text('signing.endsSessions')}</li><li>${text('signing.endsQueues')}</li></ul>
+        <ul><li>${text(sendsMail ? 'signing.endsTickets' : 'signing.endsTicketsNoMail')}</li><li>${text('signing.endsSessions')}</li><li>${text('signing.endsQueues')}</li></ul>
         <p>${text('keys.forGood')}</p>
         <div class="line"><button class="stop" id="end-old" @click=${() => this.rotate(true)}>${text('signing.endThem')}</button>
           <button class="plain" autofocus @click=${() => this.dialog.close()}>${text('signing.keepThem')}</button></div></div></dialog></section>`;

@@ -7,7 +7,7 @@ import { renderQrCode, staffStyle, submitted } from './staff-parts.js';
 import { textsOf } from './texts.js';
 
 /**
- * @typedef {{id: string, name: string, mail: string, role: string, active: boolean, totp: boolean}} Member
+ * @typedef {{id: string, name: string, mail: string, role: string, active: boolean, totp: boolean, totpLost: boolean}} Member
  * @typedef {{url: string, picture: string, size: number, mailed: boolean, name: string}} Invitation
  */
 
@@ -127,10 +127,12 @@ export class OfficeStaff extends OfficePart {
 
   /** @param {Member} member */
   renderMember(member) {
-    const { id, name, mail, role, active, totp } = member;
+    const { id, name, mail, role, active, totp, totpLost } = member;
     const own = id === this.desk.session.account;
     return html`<li class="line"><div class="grow"><div class="line"><b>${name}</b>
-        ${active ? nothing : pill({ word: text('invited'), sign: '…', tone: '' })} ${totp ? pill({ word: text('totp'), sign: '✓', tone: 'good' }) : nothing}</div><p class="hint">${mail}</p></div>
+        ${active ? nothing : pill({ word: text('invited'), sign: '…', tone: '' })} ${totp && !totpLost ? pill({ word: text('totp'), sign: '✓', tone: 'good' }) : nothing}
+        ${totpLost ? pill({ word: text('totpLost'), sign: '!', tone: 'warn' }) : nothing}</div><p class="hint">${mail}</p>
+        ${totpLost ? html`<p class="hint">${text(own ? 'totpLostOwn' : 'totpLostMember')}</p>` : nothing}</div>
       <select aria-label="${name}, ${text('role')}" ?disabled=${own || this.busy} @change=${(/** @type {{target: HTMLSelectElement}} */ { target }) => this.setRole(member, target)}>
         ${ROLES.map((each) => html`<option value=${each} .selected=${each === role}>${text(`roles.${each}`)}</option>`)}</select>
       ${own ? nothing : html`<button class="plain small again" aria-label="${name}, ${text('newLink')}" @click=${() => this.ask(member, false)}>${text('newLink')}</button>
@@ -139,10 +141,10 @@ export class OfficeStaff extends OfficePart {
 
   /** @param {{member: Member, removes: boolean}} pending */
   renderQuestion(pending) {
-    const { member: { name, totp }, removes } = pending;
+    const { member: { name, totp, totpLost }, removes } = pending;
     return html`<form class="stack" @submit=${(/** @type {SubmitEvent} */ submit) => this.confirm(submit, pending)}>
       <h2 id="asking">${text(removes ? 'removeSure' : 'newLinkSure', { name })}</h2><p>${text(removes ? 'removeMeans' : 'newLinkMeans')}</p>
-      ${totp && !removes ? html`<label class="check"><input type="checkbox" name="reset"> ${text('resetTotp')}</label>` : nothing}
+      ${totp && !removes ? html`<label class="check"><input type="checkbox" name="reset" ?checked=${totpLost}> ${text('resetTotp')}</label>` : nothing}
       <div class="line"><button class=${removes ? 'stop' : 'go'} id="confirm">${text(removes ? 'removeNow' : 'sendInvitation')}</button>
         <button type="button" class="plain" autofocus @click=${() => this.dialog.close()}>${text('cancel')}</button></div></form>`;
   }

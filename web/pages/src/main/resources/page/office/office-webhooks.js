@@ -24,7 +24,7 @@ const STATES = { 'delivered': { sign: '✓', tone: 'good' }, 'waiting': { sign: 
 
 /** The addresses that are told of changes, and what became of each message. */
 export class OfficeWebhooks extends OfficePart {
-  static properties = { hooks: { state: true }, removing: { state: true } };
+  static properties = { hooks: { state: true }, removing: { state: true }, renewed: { state: true } };
 
   static styles = [office, css`
     code, h2 { overflow-wrap: anywhere; }
@@ -40,6 +40,8 @@ export class OfficeWebhooks extends OfficePart {
     this.hooks = null;
     /** The name of the one that is to go, once that is confirmed. */
     this.removing = '';
+    /** The names of those whose lost secret was replaced here. @type {string[]} */
+    this.renewed = [];
   }
 
   connectedCallback() {
@@ -107,8 +109,8 @@ export class OfficeWebhooks extends OfficePart {
     const path = `${PATH}/${name}`;
     return html`<section class="card stack" id="hook-${name}"><h2>${url}</h2>
       ${paused ? html`<p>${text('paused')}</p>` : nothing}
-      ${this.renderSecret(hook)}
-      <div class="line"><button class="test" @click=${() => this.send(hook)}>${text('test')}</button>
+      ${hook.secret ? this.renderSecret(hook) : this.renderLostSecret(hook)}
+      <div class="line"><button class="test" ?disabled=${!hook.secret} @click=${() => this.send(hook)}>${text('test')}</button>
         <button class="pause" @click=${() => this.change(() => this.desk.put(path, { url, types, events, paused: !paused }))}>${paused ? text('resume') : text('pause')}</button>
         ${this.removing === name
           ? html`<button class="danger sure" @click=${() => this.change(() => this.desk.delete(path)).then(() => (this.removing = ''))}>${text('removeNow')}</button>`
@@ -117,12 +119,29 @@ export class OfficeWebhooks extends OfficePart {
         : html`<ul aria-label=${text('deliveries')}>${deliveries.map((delivery) => this.renderDelivery(hook, delivery))}</ul>`}</section>`;
   }
 
+  /** @param {string} name */
+  rotate(name) {
+    return this.change(() => this.desk.post(`${PATH}/${name}/secret-rotations`, {}));
+  }
+
+  /** @param {Webhook} hook */
+  renderLostSecret({ name }) {
+    const renew = async () => {
+      if (await this.rotate(name)) {
+        this.renewed = [...this.renewed, name];
+      }
+    };
+    return html`<p class="notice warn" role="status">${text('secretLost')}</p>
+      <div><button class="go rotate" ?disabled=${this.busy} @click=${renew}>${text('rotate')}</button></div>`;
+  }
+
   /** @param {Webhook} hook */
   renderSecret({ name, secret, previousSecretExpiresAt: expires }) {
-    const rotate = () => this.change(() => this.desk.post(`${PATH}/${name}/secret-rotations`, {}));
-    return html`<details><summary>${text('secret')}</summary><div class="stack"><code class="secret">${secret}</code>
-      ${expires ? html`<p class="notice" role="status">${text('previousSecret', { time: when(expires) })}</p>`
-        : html`<p class="hint">${text('rotateHint')}</p><div><button class="rotate" ?disabled=${this.busy} @click=${rotate}>${text('rotate')}</button></div>`}</div></details>`;
+    const renewed = this.renewed.includes(name);
+    const notice = expires ? text('previousSecret', { time: when(expires) }) : renewed && text('secretRenewed');
+    return html`<details ?open=${renewed}><summary>${text('secret')}</summary><div class="stack"><code class="secret">${secret}</code>
+      ${notice ? html`<p class="notice" role="status">${notice}</p>`
+        : html`<p class="hint">${text('rotateHint')}</p><div><button class="rotate" ?disabled=${this.busy} @click=${() => this.rotate(name)}>${text('rotate')}</button></div>`}</div></details>`;
   }
 
   /**
@@ -134,7 +153,7 @@ export class OfficeWebhooks extends OfficePart {
     return html`<li class="line"><div class="grow"><div class="line">${pill({ word: text(`state.${state}`), ...STATES[state] })}
         <code>${type}</code><span>${data.order ?? data.place?.label ?? ''}</span></div>
       <p class="hint">${when(timestamp)}${state === 'delivered' ? '' : ` · ${whyNot(delivery)}`} ${nextAt ? text('next', { time: when(nextAt) }) : ''}</p></div>
-      <button class="again" @click=${() => this.send(hook, id)}>${text('again')}</button></li>`;
+      <button class="again" ?disabled=${!hook.secret} @click=${() => this.send(hook, id)}>${text('again')}</button></li>`;
   }
 }
 

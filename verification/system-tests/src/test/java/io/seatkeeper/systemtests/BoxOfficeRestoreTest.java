@@ -2,9 +2,13 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.server.http.TestStaff;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Chromium;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The owner of a restored cluster decides its later sales and ends its quarantine. */
 @Tag("slow")
 class BoxOfficeRestoreTest {
+  private static final String MAIL = "ada@example.org";
+
   @TempDir private Path folder;
 
   @ParameterizedTest
@@ -56,5 +62,76 @@ class BoxOfficeRestoreTest {
       assertThat(server.get("/v1/restore")).contains("\"quarantined\":false");
       owner.assertContent();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldSayWhatIsLostWithoutTheSealingKeys(boolean phone) throws Exception {
+    String size = phone ? "-phone" : "";
+    try (Chromium chromium = new Chromium();
+        RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
+        BoxOfficeClerk owner =
+            new BoxOfficeClerk(chromium.launch(), phone ? Look.PHONE : Look.LIGHT, server)) {
+      server.put("/v1/webhooks/shop", "{'url':'%s','paused':true}".formatted(server.url("/told")));
+      String secret = joinWithSecondFactor(owner, server);
+      String recoveryCode = owner.find("#recovery-codes li").first().innerText();
+      owner.page().navigate("about:blank");
+      server.loseSealingKeys();
+
+      enterPassword(owner, server);
+      owner.fill("#code", TestStaff.totp(secret, server.time().instant()));
+      owner.page().keyboard().press("Enter");
+      owner.awaitText("Your authenticator app does not work since the restore.");
+      owner.checkLayout("lost-login" + size);
+      owner.fill("#code", recoveryCode);
+      owner.page().keyboard().press("Enter");
+      owner.find("#keys-notice").waitFor();
+
+      owner.go("staff").awaitText("Second factor lost");
+      owner.checkLayout("lost-staff" + size);
+      owner.go("account").awaitText("Turn it off, then set it up again.");
+      owner.checkLayout("lost-account" + size);
+
+      owner.go("webhooks").awaitText("The secret was lost");
+      owner.checkLayout("lost-webhook" + size);
+      owner.click(".rotate");
+      owner.awaitText("the old one no longer works");
+      owner.checkLayout("lost-webhook-replaced" + size);
+
+      owner.go("keys").awaitText("Scanners from before the restore need new codes.");
+      owner.find("#signing").scrollIntoViewIfNeeded();
+      owner.checkLayout("lost-signing-key" + size);
+      owner.click("#consider-ending");
+      owner.find("dialog[open]").getByText("until a mail server is set up").waitFor();
+      owner.checkLayout("ending-without-mail" + size);
+      owner.assertContent(401, 403);
+    }
+  }
+
+  /** Returns the secret of the authenticator app, and leaves the recovery codes on the page. */
+  private static String joinWithSecondFactor(BoxOfficeClerk owner, RunningServer server) {
+    server.awaitPersonalData();
+    String invited =
+        server.post("/v1/staff", "{'name':'Ada','mail':'%s','role':'owner'}".formatted(MAIL));
+    String token = TestStaff.tokenIn(new JsonObject(invited).getString("url"));
+    server.post(
+        "/admin/password", "{'token':'%s','password':'%s'}".formatted(token, TestStaff.PASSWORD));
+    enterPassword(owner, server);
+    owner
+        .find("#log-out")
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
+    owner.go("account").fill("#second-factor [name=password]", TestStaff.PASSWORD);
+    owner.click("#begin-totp");
+    String secret = owner.find("#totp-secret").innerText();
+    owner.fill("#code", TestStaff.totp(secret, server.time().instant()));
+    owner.click("#enable-totp");
+    return secret;
+  }
+
+  private static void enterPassword(BoxOfficeClerk owner, RunningServer server) {
+    owner.page().navigate(server.url("/admin"));
+    owner.fill("#mail", MAIL);
+    owner.fill("#password", TestStaff.PASSWORD);
+    owner.page().keyboard().press("Enter");
   }
 }

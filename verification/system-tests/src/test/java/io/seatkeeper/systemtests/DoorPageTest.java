@@ -368,6 +368,47 @@ class DoorPageTest {
   }
 
   @Test
+  void shouldBringWhatWasScannedWithTheNextCodeWhenTheOldKeysWereEnded() {
+    putOnSale("leaked");
+    String order = order("leaked", "'S-A-1','S-A-2'");
+    String outside = code(order, 1);
+    try (DoorPhone phone = phoneAt("leaked", "North")) {
+      phone.network(false);
+      phone.photograph(code(order, 0), DoorPhone.CHECKED_IN);
+      server.post("/v1/signing-keys", "{'endOld':true}");
+      phone.network(true);
+      phone.page().getByText("This scanner code is no longer valid").waitFor();
+      phone.picture("door-code-ended");
+
+      phone.open(link("leaked", "North"));
+
+      phone.page().locator("#inside").getByText("1 of 2").waitFor();
+      phone.photograph(outside, "Replaced by a newer ticket");
+      phone.picture("door-key-ended");
+    }
+  }
+
+  @Test
+  void shouldAskForANetworkToCheckATicketWithANewerKey() {
+    putOnSale("rotated");
+    order("rotated", "'S-A-1'");
+    try (DoorPhone phone = phoneAt("rotated", "North")) {
+      phone.awaitExpected(1);
+      phone.network(false);
+      server.post("/v1/signing-keys", "{}");
+      server.time().advance(Duration.ofSeconds(2));
+      String code = code(order("rotated", "'S-A-2'"), 0);
+
+      phone.photograph(code, "Go online, then scan it again");
+      phone.picture("door-key-unknown");
+
+      phone.network(true);
+      phone.awaitExpected(2);
+      phone.photograph(code, DoorPhone.CHECKED_IN);
+    }
+  }
+
+  @Test
   void shouldReadWhatAScannerTypesOnAFrenchKeyboard() {
     putOnSale("typed");
     String code = code(order("typed", "'S-A-1'"), 0);

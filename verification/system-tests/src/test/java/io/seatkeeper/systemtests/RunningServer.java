@@ -16,6 +16,7 @@ import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
+import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -109,6 +110,18 @@ final class RunningServer implements AutoCloseable {
     var _ =
         ClusterRestore.restore(RestorePoint.find(backups, point), saved, dataDirectory, true, time);
     startAgain();
+  }
+
+  /** Starts the node again as after a restore without the sealing keys. */
+  void loseSealingKeys() throws IOException {
+    stop();
+    Files.delete(dataDirectory.resolve(SealingKeys.FILE));
+    startAgain();
+    awaitPersonalData();
+  }
+
+  void awaitPersonalData() {
+    Until.holds("the personal data log is open", () -> server.node().personalData().isOpen());
   }
 
   /** The node's time, which tests may advance. */

@@ -113,7 +113,8 @@ public final class ScannerTokenSigner {
     byte[] content = Arrays.copyOf(signed, length);
     if (!claimed.workspace().equals(workspace)
         || keys.accepted().noneMatch(key -> MessageDigest.isEqual(signature, sign(key, content)))) {
-      throw invalidToken();
+      // A scanner closes its door when its token is invalid, so a node without keys must not judge.
+      throw keys.canSign() ? invalidToken() : SigningKeys.unavailable();
     }
     if (!claimed.until().isAfter(now)) {
       throw expiredToken();

@@ -78,6 +78,7 @@ public enum ProblemCode {
   LOGIN_FAILED(401, "The email address, password or code is wrong."),
   SECOND_FACTOR_NEEDED(401, "The account requires a code from its authenticator app."),
   AUTHENTICATOR_NEEDED(403, "Recovery codes cannot stand in for both factors."),
+  AUTHENTICATOR_LOST(403, "The account's second factor was lost in a restore."),
   PASSWORD_GUESSABLE(400, "The password is too easy to guess."),
   LINK_INVALID(410, "The link has expired or was already used."),
   STAFF_UNKNOWN(404, "There is no such staff account."),

@@ -36,6 +36,14 @@ class ScannerTokenSignerTest {
   }
 
   @Test
+  void shouldNotCallATokenInvalidWhileTheNodeHasNoKey() {
+    SigningKeys none = SigningKeys.of(new byte[SigningKeys.SALT_BYTES]);
+
+    assertThatThrownBy(() -> new ScannerTokenSigner("main", none).verify(token, NOW))
+        .hasMessageContaining("waiting for the sealing key");
+  }
+
+  @Test
   void shouldOpenWithAPassOfAnEarlierBuild() {
     ScannerToken claimed =
         ScannerTokenSigner.parseUnverified(

@@ -88,7 +88,7 @@ final class AccountEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    return ApiResponse.json(200, StaffMember.of(callerAccount(exchange)));
+    return ApiResponse.json(200, StaffMember.of(callerAccount(exchange), store.keyring));
   }
 
   private ApiResponse change(Exchange exchange) throws InterruptedException {
@@ -150,7 +150,10 @@ final class AccountEndpoints {
                 + secret
                 + "&issuer="
                 + issuer);
-    return changeResponse(account, null, new TotpSecret(secret, code.svgPath(), code.size()));
+    return changeResponse(
+        StaffMember.of(account, store.keyring),
+        null,
+        new TotpSecret(secret, code.svgPath(), code.size()));
   }
 
   private static String urlEncode(String text) {
@@ -179,12 +182,12 @@ final class AccountEndpoints {
       throws InterruptedException {
     store.save(stored, account.withChangeTime(time.millis()));
     emails.notifyOfChange(stored);
-    return changeResponse(account, codes, null);
+    return changeResponse(StaffMember.of(account, store.keyring), codes, null);
   }
 
   static ApiResponse changeResponse(
-      StaffAccount account, @Nullable List<String> codes, @Nullable TotpSecret secret) {
-    return ApiResponse.json(200, new ChangedAccount(StaffMember.of(account), codes, secret))
+      StaffMember account, @Nullable List<String> codes, @Nullable TotpSecret secret) {
+    return ApiResponse.json(200, new ChangedAccount(account, codes, secret))
         .withHeader("cache-control", "no-store");
   }
 

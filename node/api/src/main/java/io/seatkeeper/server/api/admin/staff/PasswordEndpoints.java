@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.ChangedAccount;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.NewPassword;
+import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMember;
 import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -84,7 +85,7 @@ final class PasswordEndpoints {
     if (account.isActive()) {
       emails.notifyOfChange(stored);
     }
-    return AccountEndpoints.changeResponse(changed, codes, null);
+    return AccountEndpoints.changeResponse(StaffMember.of(changed, store.keyring), codes, null);
   }
 
   private StoredAccount authenticateByLink(Exchange exchange, String token) {

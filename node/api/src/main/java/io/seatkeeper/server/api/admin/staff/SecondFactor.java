@@ -63,6 +63,11 @@ record SecondFactor(
         keyring.reseal(secret), enabled, lastStep, recoveryCodes, failures, lockedUntilMillis);
   }
 
+  /** Whether a restore without the sealing keys has left only the recovery codes working. */
+  boolean isLost(Keyring keyring) {
+    return enabled && keyring.open(secret) == null;
+  }
+
   SecondFactor withoutTotp() {
     return new SecondFactor("", false, 0, recoveryCodes, 0, 0);
   }

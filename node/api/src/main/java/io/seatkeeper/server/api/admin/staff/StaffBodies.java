@@ -5,6 +5,7 @@ import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.keys.Keyring;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -66,8 +67,10 @@ public final class StaffBodies {
       @ApiDoc("owner, box-office, door or reader.") String role,
       @ApiDoc("Whether the person has set a password.") boolean active,
       @ApiDoc("Whether logging in needs a code from an authenticator app.") boolean totp,
+      @ApiDoc("Whether the app's codes fail, after a restore without the sealing keys.")
+          boolean totpLost,
       @ApiDoc("The number of unused recovery codes.") int recoveryCodes) {
-    static StaffMember of(StaffAccount account) {
+    static StaffMember of(StaffAccount account, Keyring keyring) {
       return new StaffMember(
           account.id(),
           account.name(),
@@ -75,6 +78,7 @@ public final class StaffBodies {
           KeyRoleNames.nameOf(account.keyRole()),
           account.isActive(),
           account.secondFactor().enabled(),
+          account.secondFactor().isLost(keyring),
           account.secondFactor().recoveryCodes().size());
     }
   }

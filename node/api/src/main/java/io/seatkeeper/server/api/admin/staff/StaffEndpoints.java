@@ -110,7 +110,7 @@ final class StaffEndpoints {
     var _ = requireStaffWorkspace(exchange);
     List<StaffMember> items =
         store.all().stream()
-            .map(each -> StaffMember.of(each.account()))
+            .map(each -> StaffMember.of(each.account(), store.keyring))
             .sorted(Comparator.comparing(StaffMember::name, String.CASE_INSENSITIVE_ORDER))
             .toList();
     return ApiResponse.json(200, new StaffMembers(items));

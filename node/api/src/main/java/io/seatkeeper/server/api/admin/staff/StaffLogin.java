@@ -195,9 +195,9 @@ public final class StaffLogin {
     if (after == null) {
       requireNoWait(
           (int) Math.ceilDiv(Math.max(0, before.lockedUntilMillis() - time.millis()), 1000));
-      if (store.keyring.open(before.secret()) == null) {
+      if (before.isLost(store.keyring)) {
         throw Problem.of(
-                ProblemCode.SECOND_FACTOR_NEEDED,
+                ProblemCode.AUTHENTICATOR_LOST,
                 "Your authenticator app does not work since the restore. Enter a recovery code, or"
                     + " ask an owner for a new link.")
             .withPointer("/code")

@@ -39,7 +39,9 @@ public final class WebhookBodies {
       @ApiDoc("The subscribed change types; empty for all except holds.") List<String> types,
       @ApiDoc("The subscribed events; empty for all.") List<String> events,
       @ApiDoc("Whether delivery is paused.") boolean paused,
-      @ApiDoc("The signing secret. Verify signatures with any Standard Webhooks library.")
+      @ApiDoc(
+              "The signing secret. Verify signatures with any Standard Webhooks library. Empty"
+                  + " after a restore without the sealing keys, until it is rotated.")
           String secret,
       @ApiDoc(
               value = "During a rotation: when the previous secret stops signing.",

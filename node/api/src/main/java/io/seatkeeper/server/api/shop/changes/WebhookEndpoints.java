@@ -150,7 +150,9 @@ final class WebhookEndpoints {
           .toException();
     }
     Hook before = kept.record();
-    long untilMillis = time.millis() + Duration.ofHours(hours).toMillis();
+    // A lost secret signs nothing, so it has no overlap.
+    long untilMillis =
+        time.millis() + (store.hasSecret(before) ? Duration.ofHours(hours).toMillis() : 0);
     Hook rotated =
         new Hook(
             before.url(),
@@ -264,6 +266,7 @@ final class WebhookEndpoints {
         hook.paused(),
         store.hasSecret(hook) ? store.deriveSecret(kept.workspace(), hook).text() : "",
         hook.validPreviousSecret(time.millis())
+            .filter(_ -> store.hasSecret(hook))
             .map(previous -> Instant.ofEpochMilli(previous.untilMillis()).toString())
             .orElse(null),
         deliveries);

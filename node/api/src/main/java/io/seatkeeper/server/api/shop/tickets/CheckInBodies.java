@@ -78,6 +78,8 @@ public final class CheckInBodies {
       @ApiDoc("The public key that verifies new tickets: ECDSA on P-256, SPKI in base64.")
           String ticketKey,
       @ApiDoc("All keys whose tickets are valid.") List<TicketBodies.VerificationKey> ticketKeys,
+      @ApiDoc("Ended keys, SPKI in base64. Never admit their tickets, which were replaced.")
+          List<String> endedTicketKeys,
       List<DoorEvent> events) {}
 
   /** An event that a scanner token covers. */
@@ -117,6 +119,8 @@ public final class CheckInBodies {
       @ApiDoc("The number of people who may be admitted.") int people,
       @ApiDoc("The names of the ticket types.") List<String> ticketTypes,
       @ApiDoc("All keys whose tickets are valid.") List<TicketBodies.VerificationKey> ticketKeys,
+      @ApiDoc("Ended keys, SPKI in base64. Never admit their tickets, which were replaced.")
+          List<String> endedTicketKeys,
       @Nullable House house,
       @ApiDoc("The parts that have changed. An order's part is its number modulo 64.")
           List<PlacePart> parts,

@@ -176,6 +176,7 @@ public final class CheckInEndpoints {
             time.millis(),
             ticketKeys.getFirst().publicKey(),
             ticketKeys,
+            keys.endedTicketKeys(token.workspace()),
             found);
     return ApiResponse.json(200, door);
   }
@@ -192,6 +193,7 @@ public final class CheckInEndpoints {
             list.people(),
             list.ticketTypes(),
             keys.ticketKeys(metadata.workspace()),
+            keys.endedTicketKeys(metadata.workspace()),
             hasChart ? null : venueLabels(metadata),
             list.changedParts(body.versions() == null ? List.of() : body.versions()),
             list.namesUntil() == null ? null : list.namesUntil().toString());

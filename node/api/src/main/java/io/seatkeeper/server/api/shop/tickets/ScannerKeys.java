@@ -160,6 +160,10 @@ public final class ScannerKeys {
     return ticketKeys.accepted(workspace);
   }
 
+  List<String> endedTicketKeys(String workspace) {
+    return ticketKeys.ended(workspace);
+  }
+
   private ScannerTokenSigner tokenSigner(String workspace) {
     SigningKeys keys = keyring.find(workspace);
     if (keys == null) {

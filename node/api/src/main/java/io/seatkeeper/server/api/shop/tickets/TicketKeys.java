@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 
 /** The key pairs that sign each workspace's tickets. Not for event loops. */
 final class TicketKeys {
+  /** A scanner tries every key on a code that it cannot verify. */
+  private static final int MAX_ENDED = 50;
+
   private final Keyring keyring;
   private final Map<SigningKeys.Version, SigningKey> keyPairs = new ConcurrentHashMap<>();
 
@@ -41,13 +44,23 @@ final class TicketKeys {
     List<VerificationKey> others = new ArrayList<>();
     for (SigningKeys.Version version :
         versionsOf(workspace).filter(each -> !each.ended()).toList().reversed()) {
-      String key =
-          version.ticketKey().isEmpty() ? keyPair(version).publicKeyText() : version.ticketKey();
       boolean isCurrent = current.isEmpty() && version.active();
-      VerificationKey accepted = new VerificationKey(key, !current.isEmpty());
+      VerificationKey accepted = new VerificationKey(publicKey(version), !current.isEmpty());
       (isCurrent ? current : others).add(accepted);
     }
     return Stream.concat(current.stream(), others.stream()).toList();
+  }
+
+  /** The latest ended keys, with which a scanner tells a replaced ticket from a foreign one. */
+  List<String> ended(String workspace) {
+    return versionsOf(workspace).filter(SigningKeys.Version::ended).toList().reversed().stream()
+        .limit(MAX_ENDED)
+        .map(this::publicKey)
+        .toList();
+  }
+
+  private String publicKey(SigningKeys.Version version) {
+    return version.ticketKey().isEmpty() ? keyPair(version).publicKeyText() : version.ticketKey();
   }
 
   private Stream<SigningKeys.Version> versionsOf(String workspace) {

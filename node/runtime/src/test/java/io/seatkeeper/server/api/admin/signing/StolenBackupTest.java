@@ -274,6 +274,18 @@ class StolenBackupTest {
   }
 
   @Test
+  void shouldSayThatASecondFactorIsLostWithoutTheSealingKey()
+      throws IOException, InterruptedException {
+    try (TestServer copy = restore("full", SealingKeys.NONE)) {
+      String code = TestStaff.totp(totpSecret, copy.time().instant().plusSeconds(30));
+
+      assertThat(clerk.on(copy).logIn(TestStaff.PASSWORD, code).code())
+          .isEqualTo("AUTHENTICATOR_LOST");
+      assertThat(copy.get("/v1/staff").body()).contains("\"totpLost\":true");
+    }
+  }
+
+  @Test
   void shouldCheckSignedBuyersAgainOnceTheShopHasUsedItsKey()
       throws IOException, InterruptedException {
     String signature = new BuyerSignatures(WorkspaceKeys.hash(addedKey)).sign("ada");
