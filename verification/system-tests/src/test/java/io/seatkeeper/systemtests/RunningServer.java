@@ -118,6 +118,7 @@ final class RunningServer implements AutoCloseable {
     Files.delete(dataDirectory.resolve(SealingKeys.FILE));
     startAgain();
     awaitPersonalData();
+    Until.holds("a new key signs", () -> get("/v1/signing-keys").contains("\"current\""));
   }
 
   void awaitPersonalData() {
