@@ -9,7 +9,7 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('orders');
 
-/** Shows and corrects an order's buyer, and resends their tickets. Fires `buyer-changed` after either. */
+/** Shows and corrects an order's buyer, and resends or reissues their tickets. Fires `buyer-changed` after each. */
 export class OfficeBuyer extends OfficePart {
   static properties = { order: { attribute: false }, buyer: { attribute: false }, zone: {}, deleted: { attribute: false }, editing: { state: true } };
 
@@ -23,7 +23,7 @@ export class OfficeBuyer extends OfficePart {
 
   constructor() {
     super();
-    this.order = { event: '', order: '', state: '', total: 0 };
+    this.order = { event: '', order: '', state: '', total: 0, refundDue: 0 };
     /** @type {import('./order-state.js').Buyer} */
     this.buyer = { name: '', mail: '', language: '' };
     this.zone = '';
@@ -43,11 +43,12 @@ export class OfficeBuyer extends OfficePart {
   save(submit) {
     submit.preventDefault();
     const typed = Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (submit.target)));
-    const { language } = this.buyer;
+    const { language, mails } = this.buyer;
     return this.attempt(async () => {
       this.buyer = await this.desk.put(eventPath(this.order.event, 'orders', this.order.order, 'buyer'), { ...typed, ...(language ? { language } : {}) });
       this.edit(false);
-      this.report('key' in this.buyer ? text('buyerReissued') : text('buyerSaved'));
+      const removed = !this.buyer.mail && mails?.length && hasTickets(this.order);
+      this.report('key' in this.buyer ? text('buyerReissued') : removed ? text('buyerRemoved') : text('buyerSaved'));
     });
   }
 
@@ -55,6 +56,18 @@ export class OfficeBuyer extends OfficePart {
     return this.attempt(async () => {
       await this.desk.post(eventPath(this.order.event, 'orders', this.order.order, 'mails'), { kind: 'tickets' });
       this.report(text('ticketsQueued', { mail: this.buyer.mail }));
+    });
+  }
+
+  get dialog() {
+    return /** @type {HTMLDialogElement} */ (this.renderRoot.querySelector('dialog'));
+  }
+
+  reissue() {
+    this.dialog.close();
+    return this.attempt(async () => {
+      await this.desk.post(eventPath(this.order.event, 'orders', this.order.order, 'reissue'));
+      this.report(text('reissued'));
     });
   }
 
@@ -69,7 +82,10 @@ export class OfficeBuyer extends OfficePart {
     const { keptUntil } = this.buyer;
     return html`<section class="card stack tight"><h3>${text('buyer')}</h3>
       ${this.editing ? this.renderForm() : this.renderPerson()} ${this.renderCheckout()}
-      ${keptUntil ? html`<p class="hint">${text('buyerKept', { time: when(keptUntil, this.zone) })}</p>` : nothing}</section>`;
+      ${keptUntil ? html`<p class="hint">${this.order.refundDue ? text('buyerKeptUntilSettled') : text('buyerKept', { time: when(keptUntil, this.zone) })}</p>` : nothing}
+      <dialog aria-labelledby="reissuing"><div class="stack"><h2 id="reissuing">${text('reissue')}</h2><p>${text('reissueMeans')}</p>
+        <div class="line"><button class="stop" id="reissue" @click=${this.reissue}>${text('reissue')}</button>
+          <button class="plain" autofocus @click=${() => this.dialog.close()}>${text('reissueKeep')}</button></div></div></dialog></section>`;
   }
 
   renderPerson() {
@@ -77,7 +93,9 @@ export class OfficeBuyer extends OfficePart {
     return html`<p id="person">${name || mail ? html`<b>${name}</b> ${mail}` : text('noBuyer')}</p>
       <div class="line"><button class="plain small" id="edit-buyer" @click=${() => this.edit(true)}>${text('buyerEdit')}</button>
         ${mails && mail && hasTickets(this.order) && !this.deleted
-          ? html`<button class="plain small" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button>` : nothing}</div>`;
+          ? html`<button class="plain small" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button>` : nothing}
+        ${hasTickets(this.order) && !this.deleted
+          ? html`<button class="plain small" id="consider-reissue" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${text('reissue')}</button>` : nothing}</div>`;
   }
 
   renderForm() {

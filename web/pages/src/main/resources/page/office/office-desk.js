@@ -117,6 +117,8 @@ export class OfficeDesk {
     const headers = { ...more, ...(this.session && { 'seatkeeper-csrf': this.session.csrf }) };
     if (body !== undefined) {
       headers['content-type'] ??= 'application/json';
+    }
+    if (body !== undefined || method === 'POST') {
       headers['idempotency-key'] = key;
     }
     const sent = typeof body === 'string' || body instanceof Uint8Array || body === undefined ? body : JSON.stringify(body);

@@ -72,9 +72,9 @@ export class SetupMail extends OfficePart {
               ${Object.keys(PORTS).map((way) => html`<option value=${way} ?selected=${way === account?.security}>${text(`security.${way}`)}</option>`)}</select></label>
             <label>${text('mail.port')} <input id="port" type="number" required min="1" max="65535" .value=${String(account?.port ?? PORTS.starttls)}></label></div>
           <div class="fields">${line('user', account?.user)}
-            <label>${text('mail.password')} <input id="password" type="password" maxlength="1000" autocomplete="new-password" placeholder=${account?.user ? text('passwordKept') : ''}></label></div>
+            <label>${text('mail.password')} <input id="password" type="password" maxlength="1000" autocomplete="new-password" placeholder=${account?.user && setBy !== 'nobody' ? text('passwordKept') : ''}></label></div>
           ${setBy === 'configuration' ? nothing : html`<div><button class="go" id="save-mail" ?disabled=${this.busy}>${text('save')}</button></div>`}</fieldset></form>
-      ${account ? this.renderTest(account.replyTo || account.from) : nothing}</div>`;
+      ${account && setBy !== 'nobody' ? this.renderTest(account.replyTo || account.from) : nothing}</div>`;
   }
 
   /** @param {string} to */

@@ -202,6 +202,35 @@ class MailedTicketTest {
   }
 
   @Test
+  void shouldLetAClerkWithdrawTicketsWithoutKnowingTheRightAddress() {
+    try (TestMailServer smtp = TestMailServer.open();
+        TestServer server = smtp.serverIn(folder);
+        Chromium chromium = new Chromium();
+        Browser browser = chromium.launch();
+        BoxOfficeClerk clerk =
+            new BoxOfficeClerk(
+                browser, Look.LIGHT, "http://127.0.0.1:" + server.port(), server.secretKey())) {
+      TestResale gala = TestResale.open(server, "gala", 1);
+      TestShop.Opened order = gala.sell("stranger@example.org", "A-1");
+      smtp.awaitEmail("stranger@example.org", 1);
+      clerk.logIn().go("event/gala/orders/" + order.order());
+
+      clerk.click("#edit-buyer");
+      clerk.fill("office-buyer #mail", "");
+      clerk.click("office-buyer #save");
+      clerk.awaitText("The link and tickets that were emailed still work.");
+      clerk.checkLayout("office-address-removed");
+      clerk.resizeToPhone();
+      clerk.click("#consider-reissue");
+      clerk.checkLayout("office-reissue-phone");
+      clerk.click("#reissue");
+
+      clerk.awaitText("The earlier link and tickets no longer work.");
+      assertThat(server.get(gala.path(order, "")).json("key")).isNotEqualTo(order.key());
+    }
+  }
+
+  @Test
   void shouldChooseWhenTheBuyersOfOneShowAreReminded() {
     try (TestMailServer smtp = TestMailServer.open();
         TestServer server = smtp.serverIn(folder);

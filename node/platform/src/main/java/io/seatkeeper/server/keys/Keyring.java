@@ -209,6 +209,17 @@ public final class Keyring {
     return stored.seals && !secret.isEmpty() ? seal(secret.getBytes(UTF_8), false) : secret;
   }
 
+  /**
+   * The same for a secret that replaces a stored one. Entering an exposed one again leaves it so.
+   */
+  public String sealInPlaceOf(String previous, String secret) {
+    return !secret.isEmpty()
+            && secret.equals(open(previous))
+            && sealing.conditionOf(previous) == SealingKeys.Condition.EXPOSED
+        ? reseal(secret)
+        : seal(secret);
+  }
+
   public byte[] seal(byte[] secret) {
     return stored.seals ? seal(secret, false).getBytes(UTF_8) : secret;
   }

@@ -68,6 +68,7 @@ final class Operations {
           new Operation("revoke passes", 0.5, Door::revokePasses),
           new Operation("answer", 6, BuyerRules::answer),
           new Operation("correct address", 5, BuyerRules::correctAddress),
+          new Operation("reissue", 2, Reissues::reissue),
           new Operation("rotate keys", 1.5, KeyRotations::rotate),
           new Operation("retention", 0.9, BuyerRules::setRetention),
           new Operation("spare seats", 0.3, SpareSeats::cycle),

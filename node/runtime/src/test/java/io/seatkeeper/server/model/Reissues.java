@@ -21,6 +21,24 @@ final class Reissues {
     return new Withdrawn(order, order.key, HeldTicket.listed(run, order));
   }
 
+  /** Staff reissue an order that keeps its address. */
+  static void reissue(Run run) {
+    run.order(
+            order -> order.is(Stage.BOOKED) && !order.mail.isEmpty() && run.sendsMail(order.event))
+        .ifPresent(
+            order -> {
+              run.eventually(() -> MailChecks.all(run));
+              Withdrawn old = before(run, order);
+              run.change(
+                  run.seller(order.event),
+                  "POST " + Run.ORDER + "/reissue",
+                  null,
+                  order.event.key,
+                  order.reference);
+              follow(run, old);
+            });
+  }
+
   /** Takes a reissue into the ledger. */
   static void follow(Run run, Withdrawn old) {
     Order order = old.order;

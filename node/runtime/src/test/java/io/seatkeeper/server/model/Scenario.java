@@ -42,6 +42,7 @@ record Scenario(Fixture fixture, List<Step> steps) {
           Map.entry("lose link", List.of("order", "capture")),
           Map.entry("scan", List.of("hold", "check out", "pay", "offer")),
           Map.entry("mail", List.of("order", "capture")),
+          Map.entry("reissue", List.of("order", "capture")),
           Map.entry("invoice", List.of("order", "capture")),
           Map.entry("promo code", List.of("promo code")),
           Map.entry("join", List.of("hold", "hold", "hold", "join", "join", "confirm")),

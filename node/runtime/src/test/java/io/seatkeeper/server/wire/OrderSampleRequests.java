@@ -94,6 +94,8 @@ final class OrderSampleRequests {
         "POST",
         "/v1/events/direct/purchases",
         "{\"items\":[{\"label\":\"Stalls-A-1\",\"ticketType\":\"child\"}]}");
+    taker.take(
+        "POST", direct.path("/orders/" + direct.buy("Stalls-B-7").order() + "/reissue"), null);
     Opened open = open();
     taker.take("GET", open.path + "?key=" + open.key, null);
     taker.take("GET", open.path.replace("/events/shop", ""), null);

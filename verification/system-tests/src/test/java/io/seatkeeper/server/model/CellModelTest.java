@@ -6,13 +6,23 @@ import io.seatkeeper.server.model.Scenario.Operation;
 import io.seatkeeper.server.model.Scenario.Step;
 import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,18 +37,45 @@ class CellModelTest {
   /** Each restore replays the earlier seeds too. Odd, so that the number of shards alternates. */
   private static final int SEEDS_PER_CLUSTER = 9;
 
+  /** A scenario waits for half of its time, so several clusters use the processors better. */
+  private static final int CLUSTERS_AT_ONCE = 3;
+
   @Test
-  void shouldGiveTheSameAnswersAsOneCell(@TempDir Path directory) throws IOException {
-    long seed = TestSeed.first();
-    long end = seed + Integer.getInteger("seatkeeper.model.seeds", 1);
-    Map<Long, String> faults = new TreeMap<>();
-    while (seed < end) {
+  void shouldGiveTheSameAnswersAsOneCell(@TempDir Path directory) {
+    long first = TestSeed.first();
+    Collection<List<Long>> blocks =
+        LongStream.range(first, first + Integer.getInteger("seatkeeper.model.seeds", 1))
+            .boxed()
+            .collect(
+                Collectors.groupingBy(
+                    seed -> Math.floorDiv(seed, SEEDS_PER_CLUSTER),
+                    TreeMap::new,
+                    Collectors.toList()))
+            .values();
+    Map<Long, String> faults = new ConcurrentSkipListMap<>();
+    try (ExecutorService clusters = Executors.newFixedThreadPool(CLUSTERS_AT_ONCE)) {
+      blocks.stream()
+          .map(
+              seeds ->
+                  CompletableFuture.runAsync(
+                      () -> play(new ArrayDeque<>(seeds), directory, faults), clusters))
+          .toList()
+          .forEach(CompletableFuture::join);
+    }
+    assertThat(faults).as("faults by seed").isEmpty();
+  }
+
+  /** Plays seeds on one cluster, and on a new one after a fault or after going live. */
+  private static void play(Queue<Long> seeds, Path directory, Map<Long, String> faults) {
+    while (!seeds.isEmpty()) {
+      long seed = seeds.element();
       try (CellLinks links = new CellLinks();
           ModelNode node =
               new ModelNode(
                   directory.resolve("node-" + seed), 1 + Math.floorMod(seed, 2), links::connect)) {
         node.addEdgeCell();
         do {
+          seed = seeds.remove();
           Run run = new Run(node, Duration.ofSeconds(60));
           try {
             assertThat(withMoves(seed, links).play(run)).isEmpty();
@@ -48,13 +85,11 @@ class CellModelTest {
             System.out.println("Seed " + seed + ": " + e + "\n" + String.join("\n", run.log));
             e.printStackTrace(System.out);
           }
-        } while (!faults.containsKey(seed++)
-            && seed < end
-            && seed % SEEDS_PER_CLUSTER != 0
-            && !node.isUsedUp());
+        } while (!faults.containsKey(seed) && !seeds.isEmpty() && !node.isUsedUp());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
-    assertThat(faults).as("faults by seed").isEmpty();
   }
 
   private static Scenario withMoves(long seed, CellLinks links) {

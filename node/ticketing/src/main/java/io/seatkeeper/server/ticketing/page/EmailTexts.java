@@ -51,6 +51,10 @@ public final class EmailTexts {
     return text("mail.reissued");
   }
 
+  public String reissuedLinkNotice() {
+    return text("mail.reissuedLink");
+  }
+
   public String ticketsIntro(String order) {
     return text("mail.tickets").replace("{order}", order);
   }

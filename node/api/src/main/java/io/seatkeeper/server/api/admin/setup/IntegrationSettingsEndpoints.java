@@ -122,9 +122,7 @@ final class IntegrationSettingsEndpoints {
         "/fromName",
         "Enter the name on one line, without < > ( ) @ or quotes.");
     MailAccount account =
-        typed.password() == null
-            ? typed.withPassword(storedPasswordFor(typed))
-            : IntegrationSettingsStore.mapSecrets(typed, store::seal);
+        typed.password() == null ? typed.withPassword(storedPasswordFor(typed)) : store.seal(typed);
     require(
         IntegrationSettingsStore.orEmpty(account.user()).isEmpty()
             == IntegrationSettingsStore.orEmpty(account.password()).isEmpty(),
@@ -176,7 +174,7 @@ final class IntegrationSettingsEndpoints {
             ? "These are live keys, but this workspace is in test mode. Add them after you go live."
             : "These are sandbox keys, which cannot take real payments. A live workspace needs live"
                 + " keys.");
-    return storeCardKeys(exchange, IntegrationSettingsStore.mapSecrets(typed, store::seal));
+    return storeCardKeys(exchange, store.seal(exchange.credential().workspace(), typed));
   }
 
   private ApiResponse storeCardKeys(Exchange exchange, CardKeys keys) throws InterruptedException {
@@ -254,11 +252,13 @@ final class IntegrationSettingsEndpoints {
   }
 
   private MailState mailState(String workspace) {
-    MailSettings now = mailServer.isAllowedFor(workspace) ? mailServer.settings() : null;
+    boolean allowed = mailServer.isAllowedFor(workspace);
+    MailSettings now = allowed ? mailServer.settings() : null;
+    MailAccount lost = allowed ? store.accountWithLostPassword() : null;
     return new MailState(
         settingSource(mailServer.isFixed(), now != null),
         now == null
-            ? null
+            ? lost
             : new MailAccount(
                 now.host(),
                 now.port(),

@@ -181,8 +181,28 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     return password == null ? account : account.withPassword(change.apply(password));
   }
 
-  String seal(String secret) {
-    return keyring.seal(secret);
+  /** Returns an account as it must be stored. */
+  MailAccount seal(MailAccount typed) {
+    String previous = orEmpty(readClusterSetting(mail, MAIL).record().password());
+    return mapSecrets(typed, password -> keyring.sealInPlaceOf(previous, password));
+  }
+
+  /** Returns a workspace's keys as they must be stored. */
+  CardKeys seal(String workspace, CardKeys typed) {
+    CardKeys previous = cards.get(workspace, CARDS).record();
+    String webhook = typed.webhook();
+    return new CardKeys(
+        keyring.sealInPlaceOf(previous.secret(), typed.secret().strip()),
+        typed.publishable(),
+        webhook == null
+            ? null
+            : keyring.sealInPlaceOf(orEmpty(previous.webhook()), webhook.strip()));
+  }
+
+  /** The stored mail account without its password, if that is lost; otherwise null. */
+  @Nullable MailAccount accountWithLostPassword() {
+    MailAccount account = readClusterSetting(mail, MAIL).record();
+    return opens(orEmpty(account.password())) ? null : account.withPassword(null);
   }
 
   /** Whether this node can use a stored secret. */

@@ -69,6 +69,11 @@ public final class RestoredConnections {
     return account == null ? "" : IntegrationSettingsStore.orEmpty(account.password());
   }
 
+  /** Stripe's webhook signing secret as it is stored; empty for none. */
+  public static String stripeWebhookSecret(ShardView catalogue, String workspace) {
+    return IntegrationSettingsStore.orEmpty(cardKeys(catalogue, workspace).webhook());
+  }
+
   /** The Stripe secret key as it is stored; empty for none. */
   public static String stripeSecret(ShardView catalogue, String workspace) {
     return cardKeys(catalogue, workspace).secret();

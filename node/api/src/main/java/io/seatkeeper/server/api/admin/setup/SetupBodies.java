@@ -137,7 +137,10 @@ public final class SetupBodies {
   @ResponseSchema
   public record MailState(
       @ApiDoc(BY) @FieldLimits(allowed = {"nobody", "owner", "configuration"}) String setBy,
-      @ApiDoc("The account, without its password.") @Nullable MailAccount account) {}
+      @ApiDoc(
+              "The account, without its password. If a restore has lost the password, setBy is"
+                  + " nobody.")
+          @Nullable MailAccount account) {}
 
   /** The card settings of the caller's workspace. */
   @Json

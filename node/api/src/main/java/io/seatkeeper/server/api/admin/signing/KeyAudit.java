@@ -28,6 +28,8 @@ public final class KeyAudit {
         "Run 'seatkeeper admin keys --rotate --end-old', which sends buyers new tickets."),
     API_KEY("the API key %s", "Add a new key, switch to it, and revoke this one."),
     STRIPE("the Stripe key", "Enter one from Stripe's Dashboard in the box office."),
+    STRIPE_WEBHOOK(
+        "Stripe's webhook signing secret", "Enter one from Stripe's Dashboard in the box office."),
     MAIL("the mail password", "Enter one from your mail provider in the box office."),
     WEBHOOK("the secret of the webhook %s", "Rotate it, and give the new one to the receiver."),
     SECOND_FACTOR("the second factor of %s", "Set it up again, or reset it with a new link.");
@@ -69,6 +71,10 @@ public final class KeyAudit {
         Kind.STRIPE,
         "",
         sealing.conditionOf(RestoredConnections.stripeSecret(catalogue, workspace)));
+    audit.add(
+        Kind.STRIPE_WEBHOOK,
+        "",
+        sealing.conditionOf(RestoredConnections.stripeWebhookSecret(catalogue, workspace)));
     audit.add(Kind.MAIL, "", sealing.conditionOf(RestoredConnections.mailPasswordInUse(catalogue)));
     WebhookStore.storedSecrets(catalogue, workspace)
         .forEach((name, stored) -> audit.add(Kind.WEBHOOK, name, sealing.conditionOf(stored)));

@@ -33,7 +33,8 @@ public final class SigningKeyBodies {
   @Json
   @ResponseSchema
   public record KeyToReplace(
-      @ApiDoc("signing-key, api-key, stripe, mail, webhook or second-factor.") String kind,
+      @ApiDoc("signing-key, api-key, stripe, stripe-webhook, mail, webhook or second-factor.")
+          String kind,
       @ApiDoc("The name of the API key or webhook, or the account's address; otherwise empty.")
           String name,
       @ApiDoc("exposed if earlier backups reveal it, or lost if its sealing key is missing.")

@@ -63,6 +63,7 @@ public final class BuyersFeature extends ApiFeature {
             reissuer,
             new BuyerErasure(personalData, invoices));
     addRoutes(buyers.routes());
+    addRoutes(new ReissueEndpoint(orders, reissuer).route());
     checkoutGuard.setBuyerWriter(buyers::update);
     addRoutes(new EmailVerificationEndpoint(orders, personalData, notifications).route());
     addRoutes(

@@ -1,6 +1,9 @@
 package io.seatkeeper.server.api.shop.buyers;
 
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -51,11 +54,39 @@ public final class OrderReissuer {
    */
   void replaceEndedKey(LoadedOrder order) throws InterruptedException {
     if (order.keys().hasEndedKey(order.order())) {
-      int generation = order.order().link().generation() + 1;
-      // The emails are queued first, because a reissued order is not visited again.
+      links.replaceKeys(order, queueEmails(order));
+    }
+  }
+
+  /**
+   * Reissues an order at the request of staff, and emails its buyer.
+   *
+   * @throws ProblemException before feature version 31
+   */
+  void reissue(LoadedOrder found) throws InterruptedException {
+    CommandVersionGuard.requireFeature(found.event().shard(), VersionedFeature.ORDER_REISSUES);
+    OrderView view = found.order();
+    personalData.catchUp(view.workspace());
+    LoadedOrder order =
+        complete(found, personalData.buyer(view.workspace(), view.group(), view.reference()));
+    var _ = links.advanceTo(order, queueEmails(order));
+  }
+
+  /**
+   * Queues the emails of an order's next generation, and returns its number. They come first,
+   * because they complete the reissue if this node fails.
+   */
+  private int queueEmails(LoadedOrder order) throws InterruptedException {
+    int generation = order.order().link().generation() + 1;
+    resendTransferredTickets(order);
+    notifications.queueReissue(order, generation);
+    return generation;
+  }
+
+  /** Only an ended key affects them, and the order no longer shows that after any reissue. */
+  private void resendTransferredTickets(LoadedOrder order) throws InterruptedException {
+    if (order.keys().hasEndedKey(order.order())) {
       recipients.resendTickets(order);
-      notifications.queueReissue(order, generation);
-      links.replaceKeys(order, generation);
     }
   }
 
@@ -81,9 +112,8 @@ public final class OrderReissuer {
       beforeErasure(event.workspace(), before);
     }
     boolean reissues = needsReissue(order, before, buyer.mail());
-    if (reissues && order.keys().hasEndedKey(order.order())) {
-      // This reissue takes the place of the one that the ended key is waiting for.
-      recipients.resendTickets(order);
+    if (reissues) {
+      resendTransferredTickets(order);
     }
     int generation = order.order().link().generation() + (reissues ? 1 : 0);
     personalData.saveBuyer(

@@ -66,6 +66,7 @@ final class UnticketedEmails {
       body.paragraph(texts.paymentReminder(order.reference()));
     } else {
       body.paragraph(texts.reservedIntro(order.reference(), email.number() > 1));
+      body.paragraph(order.link().generation() == 0 ? "" : texts.reissuedLinkNotice());
     }
     for (EventDescription show : shows) {
       body.panel(

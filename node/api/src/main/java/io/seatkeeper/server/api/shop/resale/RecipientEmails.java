@@ -55,11 +55,12 @@ record RecipientEmails(
             stored ->
                 kind.equals(RecipientNotifications.LINKS)
                     ? draftLinkRecovery(stored, pages)
-                    : composeKind(kind, stored, pages))
+                    : composeKind(kind, mail.mail().number(), stored, pages))
         .orElse(null);
   }
 
-  private @Nullable Draft composeKind(String kind, StoredRecipient stored, String pages) {
+  private @Nullable Draft composeKind(
+      String kind, long number, StoredRecipient stored, String pages) {
     Recipient recipient = stored.recipient();
     LoadedOrder order = transfers.orderOf(stored);
     EventDescription event =
@@ -112,7 +113,11 @@ record RecipientEmails(
               new Wording(words.changedSubject(event.name()), words.eventChangedIntro());
           case NotificationService.REMINDER ->
               new Wording(words.reminderSubject(event.name()), words.reminder());
-          default -> new Wording(words.ticketsSubject(event.name()), resale.transferReceived());
+          // Only ended signing keys cause a second one.
+          default ->
+              new Wording(
+                  words.ticketsSubject(event.name()),
+                  number > 1 ? words.reissuedLinkNotice() : resale.transferReceived());
         };
     body.paragraph(text.introduction).panel(facts).button(words.openLinkLabel(), pages + link.path);
     // Until the transfer is accepted, the code is the sender's.

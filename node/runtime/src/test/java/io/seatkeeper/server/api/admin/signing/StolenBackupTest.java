@@ -266,7 +266,13 @@ class StolenBackupTest {
     try (TestServer copy = restore("continuous", SealingKeys.NONE)) {
       assertThat(issued.acceptedBy(gala.on(copy))).containsExactly("order link", "ticket");
       assertThat(toReplace(copy))
-          .containsExactly("stripe lost", "mail lost", "webhook lost", "second-factor lost");
+          .containsExactly(
+              "stripe lost",
+              "stripe-webhook lost",
+              "mail lost",
+              "webhook lost",
+              "second-factor lost");
+      assertThat(copy.get("/v1/connections").body()).contains("tickets@example.org");
       assertThat(String.join("\n", notices))
           .contains("the Stripe key is lost", "the mail password is lost", "clerk@example.org");
       assertThat(clerk.on(copy).logIn(TestStaff.PASSWORD, null).status()).isEqualTo(401);

@@ -64,6 +64,19 @@ class ReissueTest {
   }
 
   @Test
+  void shouldEndTheOldLinkAtTheRequestOfStaffWhoKnowNoAddress() {
+    TestResale resale = node.open("unknown", 1);
+    Opened order = sellAndMail(resale, "nobody@example.org", "A-1");
+    correct(resale, order, "");
+
+    succeeded(node.server().post(resale.path(order, "/reissue"), ""));
+
+    assertThat(open(resale.path(order, ""), order.key()).status()).isEqualTo(403);
+    Object key = node.server().get(resale.path(order, "")).json("key");
+    assertThat(open(resale.path(order, "/tickets"), key).status()).isEqualTo(200);
+  }
+
+  @Test
   void shouldKeepKeyedResponsesOutOfSharedCaches() {
     TestResale resale = node.open("cache", 1);
     Opened order = resale.sell("cache@example.org", "A-1");
