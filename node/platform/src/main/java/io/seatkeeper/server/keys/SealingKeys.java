@@ -2,7 +2,6 @@ package io.seatkeeper.server.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.bouncycastle.crypto.InvalidCipherTextException;
+import org.bouncycastle.crypto.digests.SHA256Digest;
 import org.bouncycastle.crypto.modes.GCMSIVBlockCipher;
 import org.bouncycastle.crypto.params.AEADParameters;
 import org.bouncycastle.crypto.params.KeyParameter;
@@ -66,7 +66,11 @@ public final class SealingKeys {
 
   /** The id is a hash of the key, so a mistyped key cannot pass for the real one. */
   private static String idOf(byte[] key) {
-    return HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(key), 0, ID_BYTES);
+    SHA256Digest digest = new SHA256Digest();
+    digest.update(key, 0, key.length);
+    byte[] hash = new byte[digest.getDigestSize()];
+    digest.doFinal(hash, 0);
+    return HexFormat.of().formatHex(hash, 0, ID_BYTES);
   }
 
   public static byte[] randomBytes(int count) {
