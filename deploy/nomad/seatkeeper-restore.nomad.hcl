@@ -1,4 +1,5 @@
 # Restores a backup into the empty data directory of node n0 (docs/operators/nomad.md). It fails if that is not empty.
+# The variable nomad/jobs/seatkeeper-restore may have sealing_keys (your saved copy), and identity (the age private key of an encrypted backup).
 
 variable "image" {
   type    = string
@@ -93,7 +94,33 @@ case $FROM in
   latest) from=$(dirname "$(ls /mnt/backup/full/20*/manifest | tail -n 1)") ;;
   *) from=/mnt/backup/full/$FROM ;;
 esac
-exec seatkeeper admin restore --config /local/seatkeeper.yaml --from "$from" $${UNTIL:+--until "$UNTIL"} $QUARANTINE
+[ ! -s /secrets/identity ] || set -- "$@" --identity /secrets/identity
+[ ! -s /secrets/sealing.keys ] || set -- "$@" --sealing-keys /secrets/sealing.keys
+exec seatkeeper admin restore --config /local/seatkeeper.yaml --from "$from" "$@" $${UNTIL:+--until "$UNTIL"} $QUARANTINE
+EOT
+      }
+
+      template {
+        destination = "secrets/identity"
+        perms       = "400"
+        uid         = 10001
+        gid         = 10001
+        data        = <<EOT
+{{- if nomadVarExists "nomad/jobs/seatkeeper-restore" }}{{ with nomadVar "nomad/jobs/seatkeeper-restore" }}
+{{- range .Tuples }}{{ if eq .K "identity" }}{{ .V }}{{ end }}{{ end }}
+{{- end }}{{ end -}}
+EOT
+      }
+
+      template {
+        destination = "secrets/sealing.keys"
+        perms       = "400"
+        uid         = 10001
+        gid         = 10001
+        data        = <<EOT
+{{- if nomadVarExists "nomad/jobs/seatkeeper-restore" }}{{ with nomadVar "nomad/jobs/seatkeeper-restore" }}
+{{- range .Tuples }}{{ if eq .K "sealing_keys" }}{{ .V }}{{ end }}{{ end }}
+{{- end }}{{ end -}}
 EOT
       }
 

@@ -147,6 +147,8 @@ restore:
   from: ""
   # With continuous: the point in time, such as 2026-12-18T20:15:30Z. The default is the latest.
   until: ""
+  # A Secret with sealing.keys (your saved copy), identity (the age private key of an encrypted backup), or both.
+  existingSecret: ""
 
 service:
   type: ClusterIP

@@ -47,7 +47,13 @@ spec:
                 latest) from=$(dirname "$(printf '%s\n' /backup/20*/manifest | tail -n 1)") ;;
                 *) from=/backup/$FROM ;;
               esac
-              exec seatkeeper admin restore --config /etc/seatkeeper/seatkeeper.yaml --from "$from" ${UNTIL:+--until "$UNTIL"}{{ if $restore.quarantine }} --quarantine{{ end }}
+              {{- if $restore.existingSecret }}
+              keys=/etc/seatkeeper/restore
+              [ ! -e $keys/identity ] || set -- "$@" --identity $keys/identity
+              [ ! -e $keys/sealing.keys ] || set -- "$@" --sealing-keys $keys/sealing.keys
+              [ $# -gt 0 ] || { echo "The Secret in restore.existingSecret has neither identity nor sealing.keys." >&2; exit 2; }
+              {{- end }}
+              exec seatkeeper admin restore --config /etc/seatkeeper/seatkeeper.yaml --from "$from" "$@" ${UNTIL:+--until "$UNTIL"}{{ if $restore.quarantine }} --quarantine{{ end }}
           env:
             - name: FROM
               value: {{ $restore.from | quote }}
@@ -61,6 +67,11 @@ spec:
             - name: backup
               mountPath: /backup
               readOnly: true
+            {{- if $restore.existingSecret }}
+            - name: keys
+              mountPath: /etc/seatkeeper/restore
+              readOnly: true
+            {{- end }}
             {{- include "seatkeeper.adminMounts" . | nindent 12 }}
       volumes:
         - name: data
@@ -69,5 +80,11 @@ spec:
         - name: backup
           persistentVolumeClaim:
             claimName: {{ ternary .Values.nodes.backup.existingClaim (printf "%s-backups" $name) $continuous }}
+        {{- with $restore.existingSecret }}
+        - name: keys
+          secret:
+            secretName: {{ . | quote }}
+            defaultMode: 288 # 0440
+        {{- end }}
         {{- include "seatkeeper.nodeVolumes" . | nindent 8 }}
 {{- end }}

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +62,41 @@ class ChartOperationsTest {
     assertThat(StrictCheck.faults(job)).isEmpty();
     assertThat(claims(job)).containsExactly("data-sk-0", claim);
     assertThat(one("PersistentVolumeClaim", WITH_BACKUP, options).name()).isEqualTo("data-sk-0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "identity, --identity KEYS/identity",
+    "sealing.keys, --sealing-keys KEYS/sealing.keys",
+    "identity sealing.keys, --identity KEYS/identity --sealing-keys KEYS/sealing.keys"
+  })
+  void shouldGiveARestoreTheKeysInItsSecret(String items, String options) throws Exception {
+    assertThat(restoreWithSecret(items.split(" ", -1)))
+        .endsWith("--from /backup/monday " + options);
+  }
+
+  @Test
+  void shouldNotRestoreWithASecretWhoseItemsAreMisnamed() throws Exception {
+    assertThat(restoreWithSecret("sealing-keys"))
+        .isEqualTo("The Secret in restore.existingSecret has neither identity nor sealing.keys.");
+  }
+
+  private String restoreWithSecret(String... items) throws Exception {
+    Manifest job =
+        one(
+            "Job",
+            WITH_BACKUP,
+            "--set=restore.from=monday,restore.existingSecret=saved",
+            "--show-only=templates/restore.yaml");
+    assertThat(StrictCheck.faults(job)).isEmpty();
+    assertThat(job.at(POD + "/volumes/2/secret/secretName").asText()).isEqualTo("saved");
+    assertThat(job.at(POD + "/containers/0/volumeMounts/2/name"))
+        .isEqualTo(job.at(POD + "/volumes/2/name"));
+    RestoreScript script =
+        new RestoreScript(
+            job.at(POD + "/containers/0/command/2").asText(),
+            job.at(POD + "/containers/0/volumeMounts/2/mountPath").asText());
+    return script.run(folder, Stream.of(items).collect(Collectors.toMap(item -> item, _ -> "key")));
   }
 
   @ParameterizedTest

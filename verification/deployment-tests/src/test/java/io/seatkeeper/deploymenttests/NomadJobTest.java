@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -203,6 +204,29 @@ class NomadJobTest {
     assertThat(job.at("/variable/trusted_proxies").has("default"))
         .as("whoever runs the job must say it")
         .isFalse();
+  }
+
+  /** Nomad writes an empty file for an item that the variable lacks. */
+  @ParameterizedTest
+  @CsvSource({
+    "'', '', ''",
+    "key, '', ' --identity KEYS/identity'",
+    "key, key, ' --identity KEYS/identity --sealing-keys KEYS/sealing.keys'"
+  })
+  void shouldGiveARestoreTheKeysInItsVariable(String identity, String sealingKeys, String options)
+      throws Exception {
+    JsonNode templates = NomadJob.parse(text(RESTORE)).group().at("/task/restore/template");
+    assertThat(templates.findValuesAsText("destination"))
+        .containsSequence("local/restore.sh", "secrets/identity", "secrets/sealing.keys");
+    assertThat(templates.at("/1/data").asText()).contains("eq .K \"identity\"");
+    assertThat(templates.at("/2/data").asText()).contains("eq .K \"sealing_keys\"");
+    assertThat(templates.findValuesAsText("perms")).containsExactly("400", "400");
+    String script = templates.at("/0/data").asText().replace("$${", "${");
+
+    assertThat(
+            new RestoreScript(script, "/secrets")
+                .run(folder, Map.of("identity", identity, "sealing.keys", sealingKeys)))
+        .endsWith("--from /mnt/backup/full/monday" + options);
   }
 
   /** What a task's first template becomes for the third node. */
