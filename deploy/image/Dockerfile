@@ -18,6 +18,8 @@ RUN ["java", "@/opt/seatkeeper/jvm.options", "-XX:+IgnoreUnrecognizedVMOptions",
 
 # What may differ from one installation to the next; the heap follows the container's memory limit.
 ENV JDK_JAVA_OPTIONS="-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError"
+# A container's output is logged, even that of a terminal, so the first API keys are never printed.
+ENV SEATKEEPER_KEYS_FILE="/var/lib/seatkeeper/keys"
 
 USER 10001:10001
 WORKDIR /var/lib/seatkeeper

@@ -3,6 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.cli.NodeProcess;
+import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -40,7 +41,22 @@ final class FirstKeysTest {
     assertThat(folder.resolve("data/keys")).content().contains("sk_test_");
   }
 
+  @Test
+  void shouldKeepTestKeysOutOfAContainersLog() throws Exception {
+    Path keys = folder.resolve("keys");
+
+    assertThat(Repository.path("deploy/image/Dockerfile"))
+        .content()
+        .contains("\nENV SEATKEEPER_KEYS_FILE=");
+    assertThat(outputOf("test", false, keys.toString())).doesNotContain("sk_");
+    assertThat(keys).content().contains("sk_test_");
+  }
+
   private String outputOf(String mode, boolean isJournal) throws Exception {
+    return outputOf(mode, isJournal, "");
+  }
+
+  private String outputOf(String mode, boolean isJournal, String keysVariable) throws Exception {
     Path output = Files.createFile(folder.resolve("output"));
     Path config =
         Files.writeString(
@@ -55,6 +71,7 @@ final class FirstKeysTest {
     builder
         .environment()
         .put("JOURNAL_STREAM", isJournal ? file.get("dev") + ":" + file.get("ino") : "0:0");
+    builder.environment().put("SEATKEEPER_KEYS_FILE", keysVariable);
     Process node = builder.start();
     try {
       Until.holds("the node is ready", () -> read(output).contains(NodeProcess.READY));

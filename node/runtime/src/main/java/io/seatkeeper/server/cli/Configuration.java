@@ -97,7 +97,7 @@ public record Configuration(
     Path data = Objects.requireNonNullElse(root.path("data", DATA), DATA);
     String host = root.text("host", ServerConfig.HOST);
     int port = root.number("port", ServerConfig.PORT, 0, 65_535);
-    Path keysFile = root.path("keys-file", null);
+    Path keysFile = root.path("keys-file", defaultKeysFile());
     YamlSection workspace = root.section("workspace");
     String name = workspace.textMatching("name", ServerConfig.WORKSPACE, WORKSPACE);
     boolean live = workspace.oneOf("mode", "test", "test", "live").equals("live");
@@ -313,5 +313,11 @@ public record Configuration(
     } catch (IllegalArgumentException e) {
       throw webhooks.invalidSetting("own-network", String.valueOf(e.getMessage()));
     }
+  }
+
+  /** The container image names a file, because all of a container's output is logged. */
+  private static @Nullable Path defaultKeysFile() {
+    String file = System.getenv().getOrDefault("SEATKEEPER_KEYS_FILE", "");
+    return file.isEmpty() ? null : Path.of(file);
   }
 }
