@@ -16,6 +16,7 @@ import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
@@ -170,7 +171,14 @@ final class ClusterCopyTest {
       // A shard without a leader would be another reason to refuse.
       List.of("main", "s1").forEach(cluster::leader);
       assertThatExceptionOfType(PeerRefusedException.class)
-          .isThrownBy(() -> ClusterBackup.copy(peers, setup.hellos(), placements::next, backup))
+          .isThrownBy(
+              () ->
+                  ClusterBackup.copy(
+                      peers,
+                      setup.hellos(),
+                      placements::next,
+                      FullBackupWriter.unencrypted(backup),
+                      _ -> ""))
           .withMessageContaining(words);
     }
     assertThat(Files.exists(backup.resolve("manifest"))).isFalse();

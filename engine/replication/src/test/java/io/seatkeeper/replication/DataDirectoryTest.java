@@ -279,6 +279,10 @@ class DataDirectoryTest {
                       }
                       throw new IOException("cut short");
                     }));
+    assertThat(cut.resolve("snapshots")).as("a failed restore's plain text").doesNotExist();
+    // A killed process leaves its files.
+    Files.createDirectories(cut.resolve("snapshots"));
+    Files.createDirectories(cut.resolve("shards/s1/audit"));
     assertThatExceptionOfType(StorageException.class)
         .isThrownBy(() -> DataDirectory.openMember(cut))
         .withMessageContaining("is incomplete");

@@ -9,8 +9,6 @@ import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
 import com.exceptionfactory.jagged.framework.stream.StandardDecryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import io.seatkeeper.replication.cluster.BackupManifest;
-import io.seatkeeper.replication.storage.DurableFiles;
-import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
@@ -19,7 +17,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
@@ -29,12 +26,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a plain copy of a backup that {@link BackupEncryption} has encrypted. */
+/** Decrypts the files of one backup that {@link BackupEncryption} has encrypted. */
 public final class BackupDecryption {
-  private static final int MAX_LISTINGS = 10;
 
   private static final byte[] AGE = "age-encryption.org/v1".getBytes(US_ASCII);
   private static final String PRIVATE_KEY = "AGE-SECRET-KEY-1";
@@ -93,87 +88,41 @@ public final class BackupDecryption {
   }
 
   /**
-   * Copies a backup. Nodes may be writing to it meanwhile. In a continuous backup, a file that
-   * cannot be decrypted is copied as it is: it then counts as damaged, and may not be needed.
+   * Replaces the private copy of a file with its plain text. One that cannot be decrypted stays as
+   * it is, and so counts as damaged.
    *
-   * @throws StorageException when a file of a full backup cannot be decrypted, or no file can
+   * @param original the backup's file, for messages
    */
-  public void copyDecrypted(Path backup, Path target) throws IOException {
-    List<ClusterBackupFolder> clusters = ClusterBackupFolder.listIn(backup);
-    if (clusters.isEmpty()) {
-      copyTree(backup, target, 1);
+  void decryptInPlace(Path copy, Path original) throws IOException {
+    boolean isWhole = isAgeFile(copy);
+    if (!isWhole && !BackupSegment.isEncrypted(copy)) {
+      return;
     }
-    for (ClusterBackupFolder cluster : clusters) {
-      copyTree(cluster.path(), target.resolve(String.valueOf(cluster.path().getFileName())), 1);
-    }
-    if (firstFailure != null && (clusters.isEmpty() || !decryptedAny)) {
-      throw firstFailure;
-    }
-  }
-
-  /** The same, but of a continuous backup only the personal data. */
-  public void copyPersonalData(Path backup, Path target) throws IOException {
-    List<ClusterBackupFolder> clusters = ClusterBackupFolder.listIn(backup);
-    if (clusters.isEmpty()) {
-      copyDecrypted(backup, target);
-    }
-    for (ClusterBackupFolder cluster : clusters) {
-      Path copy = target.resolve(String.valueOf(cluster.path().getFileName()));
-      for (Path node : cluster.nodeFolders()) {
-        Path people = node.resolve(NodeIdentity.PEOPLE);
-        if (Files.isDirectory(people)) {
-          copyTree(people, copy.resolve(cluster.path().relativize(people).toString()), 1);
-        }
-      }
-    }
-    if (firstFailure != null && !decryptedAny) {
-      throw firstFailure;
-    }
-  }
-
-  private void copyTree(Path from, Path to, int attempt) throws IOException {
-    Files.createDirectories(to);
-    List<Path> children;
-    try (Stream<Path> all = Files.list(from)) {
-      children = all.sorted().toList();
-    }
-    // In this order, the audit logs are copied after the states that need them.
-    for (Path child : children) {
-      String name = String.valueOf(child.getFileName());
-      try {
-        if (Files.isDirectory(child)) {
-          copyTree(child, to.resolve(name), 1);
-        } else if (!name.endsWith(LogBackupWriter.UNFINISHED)) {
-          copyFile(child, to.resolve(name));
-        }
-      } catch (NoSuchFileException e) {
-        if (!Files.isSymbolicLink(child)) {
-          if (attempt == MAX_LISTINGS) {
-            throw new IOException("The files in " + from + " keep changing. Try again.", e);
-          }
-          // It has expired since it was listed, and what replaces it was not listed.
-          DurableFiles.deleteTree(to);
-          copyTree(from, to, attempt + 1);
-          return;
-        }
-      }
-    }
-  }
-
-  private void copyFile(Path from, Path to) throws IOException {
-    try (InputStream in = Files.newInputStream(from);
-        OutputStream out = new BufferedOutputStream(Files.newOutputStream(to))) {
-      if (isAgeFile(from)) {
-        decrypt(from, in, out);
-      } else if (BackupSegment.isEncrypted(from)) {
-        BackupSegment.decrypt(
-            from, out, batch -> decrypt(from, new ByteArrayInputStream(batch), out));
+    Path plain = copy.resolveSibling("plain" + LogBackupWriter.UNFINISHED);
+    try (InputStream in = Files.newInputStream(copy);
+        OutputStream out = new BufferedOutputStream(Files.newOutputStream(plain))) {
+      if (isWhole) {
+        decrypt(original, in, out);
       } else {
-        in.transferTo(out);
+        BackupSegment.decrypt(
+            copy, out, batch -> decrypt(original, new ByteArrayInputStream(batch), out));
       }
     } catch (StorageException e) {
       firstFailure = Objects.requireNonNullElse(firstFailure, e);
-      Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+      Files.delete(plain);
+      return;
+    }
+    Files.move(plain, copy, StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  /**
+   * Throws the first failure, unless some file was decrypted and that is enough.
+   *
+   * @param needsAll whether every file must have been decrypted
+   */
+  void requireSuccess(boolean needsAll) {
+    if (firstFailure != null && (needsAll || !decryptedAny)) {
+      throw firstFailure;
     }
   }
 

@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.exceptionfactory.jagged.RecipientStanzaWriter;
 import com.exceptionfactory.jagged.framework.stream.StandardEncryptingChannelFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
-import io.seatkeeper.replication.cluster.BackupManifest;
-import io.seatkeeper.replication.cluster.ClusterBackup;
+import io.seatkeeper.replication.backupfile.BackupKeys;
+import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.storage.DurableFiles;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,14 +15,14 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Encrypts backups in the age format. A node has only public keys, so it cannot read its own
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
  *
  * @param recipients the public keys, any of whose private keys decrypts; none for no encryption
  */
-public record BackupEncryption(List<String> recipients) {
+public record BackupEncryption(List<String> recipients) implements FullBackupWriter.Encryption {
   public static final BackupEncryption NONE = new BackupEncryption(List.of());
 
   /** Marks the name of a node's encrypted backup folder. */
@@ -78,34 +77,39 @@ public record BackupEncryption(List<String> recipients) {
 
   byte[] encrypt(byte[] plain) throws IOException {
     ByteArrayOutputStream encrypted = new ByteArrayOutputStream(plain.length + 1024);
-    encrypt(new ByteArrayInputStream(plain), encrypted);
+    try (OutputStream out = encrypting(encrypted)) {
+      out.write(plain);
+    }
     return encrypted.toByteArray();
   }
 
-  private void encrypt(InputStream plain, OutputStream to) throws IOException {
+  @Override
+  public OutputStream encrypting(OutputStream stored) throws IOException {
+    if (!isEnabled()) {
+      return stored;
+    }
     List<RecipientStanzaWriter> writers =
         recipients.stream().map(BackupEncryption::recipientWriter).toList();
-    try (OutputStream encrypting =
-        Channels.newOutputStream(
-            new StandardEncryptingChannelFactory()
-                .newEncryptingChannel(Channels.newChannel(to), writers))) {
-      plain.transferTo(encrypting);
+    try {
+      return Channels.newOutputStream(
+          new StandardEncryptingChannelFactory()
+              .newEncryptingChannel(Channels.newChannel(stored), writers));
     } catch (GeneralSecurityException e) {
       throw new IOException("encryption failed", e);
     }
   }
 
-  /** Copies a file durably, in place of one that has the name. */
-  void copy(Path from, Path to) throws IOException {
-    if (isEnabled()) {
-      try (InputStream plain = Files.newInputStream(from);
-          OutputStream encrypted = Files.newOutputStream(to)) {
-        encrypt(plain, encrypted);
-      }
-    } else {
-      Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
+  /** Copies a file durably, in place of one that has the name. Returns the SHA-256 of the copy. */
+  byte[] copy(Path from, Path to) throws IOException {
+    MessageDigest digest = BackupKeys.newDigest();
+    Files.deleteIfExists(to);
+    try (InputStream in = Files.newInputStream(from);
+        OutputStream stored = Files.newOutputStream(to, StandardOpenOption.CREATE_NEW);
+        OutputStream plain = encrypting(new DigestOutputStream(stored, digest))) {
+      in.transferTo(plain);
     }
     DurableFiles.syncFile(to);
+    return digest.digest();
   }
 
   /** The size of a file's copy, by the size of the file. */
@@ -115,22 +119,5 @@ public record BackupEncryption(List<String> recipients) {
     }
     long header = encrypt(new byte[1]).length - 1L - TAG_BYTES;
     return bytes -> header + bytes + TAG_BYTES * Math.max(1, Math.ceilDiv(bytes, CHUNK_BYTES));
-  }
-
-  /** Encrypts a full backup into an empty directory. The manifest is written last. */
-  public void encryptBackup(Path plain, Path target) throws IOException {
-    ClusterBackup.prepareTarget(target);
-    Path manifest = BackupManifest.file(plain);
-    List<Path> files;
-    try (Stream<Path> all = Files.walk(plain)) {
-      files = all.filter(file -> Files.isRegularFile(file) && !file.equals(manifest)).toList();
-    }
-    for (Path file : files) {
-      Path copy = target.resolve(plain.relativize(file).toString());
-      DurableFiles.createDirectories(Objects.requireNonNull(copy.getParent()));
-      copy(file, copy);
-    }
-    DurableFiles.syncDirectories(target);
-    DurableFiles.replace(BackupManifest.file(target), encrypt(Files.readAllBytes(manifest)));
   }
 }

@@ -68,17 +68,26 @@ final class BackupSegment {
     }
   }
 
-  /** Writes a new file, in place of one that has the name. */
+  /** Signs bytes before they are appended to a file. */
+  @FunctionalInterface
+  interface Signer {
+    void sign(long offset, byte[] bytes) throws IOException;
+  }
+
+  /** Writes a new file, in place of one that has the name. Only {@link #force} writes to it. */
   static final class Writer implements Closeable {
     private final Path file;
     private final FileChannel channel;
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private final Signer signer;
     private final BackupEncryption encryption;
     private final ByteArrayOutputStream batch = new ByteArrayOutputStream();
+    private ByteArrayOutputStream unwritten = new ByteArrayOutputStream();
     private @Nullable Entry lastOfBatch;
     private long size;
 
-    Writer(Path file, long incarnation, BackupEncryption encryption) throws IOException {
+    Writer(Path file, long incarnation, BackupEncryption encryption, Signer signer)
+        throws IOException {
+      this.signer = signer;
       this.file = file;
       this.encryption = encryption;
       this.channel =
@@ -87,10 +96,10 @@ final class BackupSegment {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE);
-      put(ByteBuffer.wrap(fileHeader(encryption.isEnabled(), incarnation)));
+      unwritten.writeBytes(fileHeader(encryption.isEnabled(), incarnation));
     }
 
-    void add(Entry entry) throws IOException {
+    void add(Entry entry) {
       if (encryption.isEnabled()) {
         batch.writeBytes(entryHeader(entry));
         batch.writeBytes(entry.bytes());
@@ -100,26 +109,9 @@ final class BackupSegment {
       }
     }
 
-    private void write(Entry entry) throws IOException {
-      put(ByteBuffer.wrap(entryHeader(entry)));
-      put(ByteBuffer.wrap(entry.bytes()));
-    }
-
-    private void put(ByteBuffer bytes) throws IOException {
-      size += bytes.remaining();
-      if (bytes.remaining() > buffer.remaining()) {
-        flushBuffer();
-      }
-      if (bytes.remaining() > buffer.remaining()) {
-        DurableFiles.writeFully(channel, bytes);
-      } else {
-        buffer.put(bytes);
-      }
-    }
-
-    private void flushBuffer() throws IOException {
-      DurableFiles.writeFully(channel, buffer.flip());
-      buffer.clear();
+    private void write(Entry entry) {
+      unwritten.writeBytes(entryHeader(entry));
+      unwritten.writeBytes(entry.bytes());
     }
 
     /** Makes everything durable that was added. */
@@ -133,7 +125,15 @@ final class BackupSegment {
         batch.reset();
         lastOfBatch = null;
       }
-      flushBuffer();
+      byte[] bytes = unwritten.toByteArray();
+      unwritten = new ByteArrayOutputStream();
+      signer.sign(size, bytes);
+      // In pieces, because the JDK keeps a native buffer as large as the largest write.
+      for (int at = 0; at < bytes.length; at += BUFFER_BYTES) {
+        DurableFiles.writeFully(
+            channel, ByteBuffer.wrap(bytes, at, Math.min(BUFFER_BYTES, bytes.length - at)));
+      }
+      size += bytes.length;
       channel.force(true);
     }
 

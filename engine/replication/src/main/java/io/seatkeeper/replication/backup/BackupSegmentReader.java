@@ -39,7 +39,12 @@ final class BackupSegmentReader implements Closeable {
   }
 
   BackupSegmentReader(Path file, long incarnation) throws IOException {
-    remaining = Files.size(file) - BackupSegment.HEAD_BYTES;
+    this(file, incarnation, Long.MAX_VALUE);
+  }
+
+  /** Reads no more than the file's first bytes. */
+  BackupSegmentReader(Path file, long incarnation, long maxBytes) throws IOException {
+    remaining = Math.min(Files.size(file), maxBytes) - BackupSegment.HEAD_BYTES;
     in = new BufferedInputStream(Files.newInputStream(file), BackupSegment.BUFFER_BYTES);
     byte[] head;
     try {

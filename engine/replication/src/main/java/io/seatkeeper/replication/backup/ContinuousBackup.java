@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.PrivateFolder;
@@ -20,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,17 +42,24 @@ public final class ContinuousBackup implements AutoCloseable {
   private final ClusterBackupFolder clusterBackupFolder;
   private final StaleBackupCleaner cleaner;
   private final BooleanSupplier released;
+  private final Supplier<BackupKeys> currentKeys;
   private final TimeSource time;
   private final ScheduledTask task;
   private final Thread lastRound;
   private volatile Map<Replica, LogBackupWriter> writers = Map.of();
   private volatile String lastError = "";
+  private BackupKeys keys = BackupKeys.NONE;
   private int generation;
   private long cleanedNanos;
   private long replacedNanos;
 
   private ContinuousBackup(
-      Node node, BackupSettings settings, String name, BooleanSupplier released) {
+      Node node,
+      BackupSettings settings,
+      String name,
+      BooleanSupplier released,
+      Supplier<BackupKeys> currentKeys) {
+    this.currentKeys = currentKeys;
     this.node = node;
     this.settings = settings;
     this.name = name;
@@ -73,22 +82,27 @@ public final class ContinuousBackup implements AutoCloseable {
   }
 
   /**
-   * Starts the backup.
+   * Starts a backup that is not signed.
    *
    * @param name the node's name, used in the name of its folder
    */
   public static ContinuousBackup start(Node node, BackupSettings settings, String name) {
-    return start(node, settings, name, () -> true);
+    return start(node, settings, name, () -> true, () -> BackupKeys.NONE);
   }
 
   /**
-   * The same for a cluster that may be in quarantine.
+   * The same for a cluster that may be in quarantine, and may have keys.
    *
    * @param released whether it is not, and so may delete the backups of the cluster it came from
+   * @param keys sign the backup; none before feature version 31
    */
   public static ContinuousBackup start(
-      Node node, BackupSettings settings, String name, BooleanSupplier released) {
-    ContinuousBackup backup = new ContinuousBackup(node, settings, name, released);
+      Node node,
+      BackupSettings settings,
+      String name,
+      BooleanSupplier released,
+      Supplier<BackupKeys> keys) {
+    ContinuousBackup backup = new ContinuousBackup(node, settings, name, released, keys);
     backup.task.startNow();
     return backup;
   }
@@ -125,6 +139,7 @@ public final class ContinuousBackup implements AutoCloseable {
   private void openGeneration(int nextGeneration) throws IOException {
     PrivateFolder.createForBackup(clusterBackupFolder.path());
     writers.values().forEach(ContinuousBackup::close);
+    keys = currentKeys.get();
     generation = nextGeneration;
     while (Files.exists(ownFolder(generation + 1))) {
       generation++;
@@ -142,7 +157,7 @@ public final class ContinuousBackup implements AutoCloseable {
         all.put(
             replica,
             new LogBackupWriter(
-                replica, folder, clusterBackupFolder.incarnation(), settings, time));
+                replica, folder, clusterBackupFolder.incarnation(), settings, keys, time));
       }
     }
     writers = all;
@@ -150,7 +165,8 @@ public final class ContinuousBackup implements AutoCloseable {
 
   private Path ownFolder(int ofGeneration) {
     Path plain = clusterBackupFolder.nodeFolder(name, node.identity(), ofGeneration);
-    return plain.resolveSibling(plain.getFileName() + settings.encryption().folderSuffix());
+    return plain.resolveSibling(
+        plain.getFileName() + settings.encryption().folderSuffix() + keys.folderSuffix());
   }
 
   private void runFinalRound() {
@@ -175,7 +191,13 @@ public final class ContinuousBackup implements AutoCloseable {
       }
       try {
         copyAllLogs();
-      } catch (BackupHistoryMismatchException e) {
+        // Only now, so that the old folder reaches the snapshot with which the new one begins.
+        if (!currentKeys.get().ids().equals(keys.ids())) {
+          LOGGER.info("There is a new sealing key; the backup continues in a new folder");
+          openGeneration(0);
+          copyAllLogs();
+        }
+      } catch (LogBackupWriter.HistoryMismatchException e) {
         LOGGER.warn("{}; the backup continues in a new folder", e.getMessage());
         openGeneration(generation + 1);
         copyAllLogs();

@@ -2,6 +2,7 @@ package io.seatkeeper.replication.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.replication.backupfile.SignatureFile;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.DurableFiles;
@@ -84,6 +85,25 @@ record LogBackupFolder(Path root, Path path) {
     return path.resolve("entries-%019d".formatted(first));
   }
 
+  boolean isEntryFile(Path file) {
+    return path.equals(file.getParent())
+        && ENTRIES.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
+  Path inventoryFile() {
+    return path.resolve(INVENTORY);
+  }
+
+  SignatureFile signaturesOf(Path file) {
+    return new SignatureFile(root, file);
+  }
+
+  /** Deletes a file, and only then its signatures. */
+  void delete(Path file) throws IOException {
+    Files.delete(file);
+    Files.deleteIfExists(signaturesOf(file).path());
+  }
+
   Path auditFolder() {
     return path.resolve("trails");
   }
@@ -98,14 +118,14 @@ record LogBackupFolder(Path root, Path path) {
             sink.frame(name.getBytes(UTF_8));
           }
         });
-    DurableFiles.rename(aside, path.resolve(INVENTORY));
+    DurableFiles.rename(aside, inventoryFile());
   }
 
   /** The listed names; none in a backup of an earlier release. */
   List<String> readInventory() throws IOException {
     List<String> names = new ArrayList<>();
-    if (Files.exists(path.resolve(INVENTORY))) {
-      try (SnapshotFile.Reader reader = new SnapshotFile.Reader(path.resolve(INVENTORY))) {
+    if (Files.exists(inventoryFile())) {
+      try (SnapshotFile.Reader reader = new SnapshotFile.Reader(inventoryFile())) {
         for (byte[] name = reader.nextFrame(); name != null; name = reader.nextFrame()) {
           names.add(new String(name, UTF_8));
         }

@@ -4,6 +4,9 @@ import io.seatkeeper.replication.archive.ArchiveFolder;
 import io.seatkeeper.replication.audit.AuditVerifier;
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
 import io.seatkeeper.replication.backup.LogBackupFolder.State;
+import io.seatkeeper.replication.backupfile.BackupKeys;
+import io.seatkeeper.replication.backupfile.SignatureFile;
+import io.seatkeeper.replication.backupfile.SignatureFile.Range;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.snapshot.SnapshotFile;
 import io.seatkeeper.replication.snapshot.SnapshotId;
@@ -48,6 +51,7 @@ final class LogBackupWriter {
   private final long incarnation;
   private final long keepMillis;
   private final BackupEncryption encryption;
+  private final BackupKeys keys;
   private final TimeSource time;
   private BackupSegment.@Nullable Writer writer;
   private volatile long copied = -1;
@@ -56,11 +60,21 @@ final class LogBackupWriter {
   private long stateWallMillis;
   private volatile long copiedWallMillis;
 
+  /** Thrown when a backup has other entries than its log at the same indexes. */
+  static final class HistoryMismatchException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private HistoryMismatchException(String message) {
+      super(message);
+    }
+  }
+
   LogBackupWriter(
       Replica replica,
       LogBackupFolder folder,
       long incarnation,
       BackupSettings settings,
+      BackupKeys keys,
       TimeSource time) {
     this.replica = replica;
     this.source = replica.directory();
@@ -68,6 +82,7 @@ final class LogBackupWriter {
     this.incarnation = incarnation;
     this.keepMillis = settings.keepMillis();
     this.encryption = settings.encryption();
+    this.keys = keys;
     this.time = time;
   }
 
@@ -86,7 +101,7 @@ final class LogBackupWriter {
   /**
    * Copies the new entries, and a snapshot if one is due.
    *
-   * @throws BackupHistoryMismatchException when the folder holds another history
+   * @throws HistoryMismatchException when the folder holds another history
    */
   void catchUp() throws IOException, InterruptedException {
     BackupSegment.Writer open = writer;
@@ -132,8 +147,13 @@ final class LogBackupWriter {
     copied = Math.min(found, durable);
   }
 
+  /** A restore rejects a batch that a crash has cut short, so none of its entries counts. */
   private @Nullable Entry lastEntryOf(Path file) throws IOException {
-    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
+    long signed =
+        keys.isEmpty()
+            ? Long.MAX_VALUE
+            : folder.signaturesOf(file).verify(keys, file).intactLength();
+    try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation, signed)) {
       return reader.lastIntactEntry();
     }
   }
@@ -147,7 +167,7 @@ final class LogBackupWriter {
     if (own == null
         || own.getTerm() != last.position().term()
         || !Arrays.equals(plaintext(new Entry(last.position(), commandBytes(own))), last.bytes())) {
-      throw new BackupHistoryMismatchException(
+      throw new HistoryMismatchException(
           folder.path() + " ends with an entry that is not in the log");
     }
   }
@@ -199,11 +219,31 @@ final class LogBackupWriter {
       return open;
     }
     closeSegment();
-    open = new BackupSegment.Writer(folder.entryFile(copied + 1), incarnation, encryption);
+    Path file = folder.entryFile(copied + 1);
+    open =
+        new BackupSegment.Writer(
+            file,
+            incarnation,
+            encryption,
+            (offset, bytes) ->
+                sign(
+                    file,
+                    new Range(offset, offset + bytes.length),
+                    BackupKeys.newDigest().digest(bytes)));
     writer = open;
+    Files.deleteIfExists(folder.signaturesOf(file).path());
     open.force();
     DurableFiles.syncDirectory(folder.path());
     return open;
+  }
+
+  /** Signs bytes that are about to appear in a file. */
+  private void sign(Path file, Range range, byte[] digest) throws IOException {
+    if (!keys.isEmpty()) {
+      SignatureFile signatures = folder.signaturesOf(file);
+      folder.create(Objects.requireNonNull(signatures.path().getParent()));
+      signatures.append(keys, range, digest);
+    }
   }
 
   private void closeSegment() throws IOException {
@@ -241,8 +281,9 @@ final class LogBackupWriter {
     if (!Files.exists(target)) {
       copyAuditLogs();
       Path aside = folder.path().resolve("state" + UNFINISHED);
-      encryption.copy(file, aside);
+      byte[] digest = encryption.copy(file, aside);
       SnapshotFile.verify(encryption.isEnabled() ? file : aside);
+      sign(target, new Range(0, Files.size(aside)), digest);
       DurableFiles.rename(aside, target);
     }
     stateIndex = newest.index();
@@ -280,7 +321,8 @@ final class LogBackupWriter {
               : target.toFile().length() != sizes.applyAsLong(Files.size(file));
       if (due) {
         folder.create(Objects.requireNonNull(target.getParent()));
-        encryption.copy(file, aside);
+        byte[] digest = encryption.copy(file, aside);
+        sign(target, new Range(0, Files.size(aside)), digest);
         Files.move(
             aside, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
       }
@@ -308,13 +350,13 @@ final class LogBackupWriter {
     }
     for (State state : folder.states()) {
       if (state.after().index() < oldest.after().index()) {
-        Files.delete(state.file());
+        folder.delete(state.file());
       }
     }
     Map.Entry<Long, Path> needed = folder.entryFiles().floorEntry(oldest.after().index() + 1);
     if (needed != null) {
       for (Path file : folder.entryFiles().headMap(needed.getKey()).values()) {
-        Files.delete(file);
+        folder.delete(file);
       }
     }
     DurableFiles.syncDirectory(folder.path());

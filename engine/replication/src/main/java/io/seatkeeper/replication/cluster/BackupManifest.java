@@ -2,25 +2,28 @@ package io.seatkeeper.replication.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.replication.backupfile.BackupKeys;
+import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
-import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The manifest of a backup, written last: the cluster, the last entry of each log, and every file
- * with its size and hash.
+ * with its hash. Its signature therefore covers the whole backup.
  *
  * @param cluster the cluster's id
  * @param incarnation the history its logs tell
@@ -36,6 +39,7 @@ public record BackupManifest(
     Map<String, String> files) {
   private static final String NAME = "manifest";
   private static final String FORMAT = "seatkeeper-backup 1";
+  private static final Pattern SIGNED = Pattern.compile("(?s)(.*\n)signature ([\\w:+/= ]+)\n");
 
   public BackupManifest {
     snapshots = Map.copyOf(snapshots);
@@ -50,24 +54,40 @@ public record BackupManifest(
     return root.resolve(NAME);
   }
 
-  /** Hashes the backup's files and writes their manifest. */
-  static BackupManifest write(
-      Path root, String cluster, long incarnation, int shards, Map<String, SnapshotId> snapshots)
-      throws IOException {
+  /**
+   * A manifest's signature.
+   *
+   * @param hash the SHA-256 of the lines that it must cover
+   * @param signature empty if there is none
+   */
+  public record Signed(String hash, String signature) {}
+
+  /**
+   * Completes a backup with this manifest and the files that were written.
+   *
+   * @param signer returns the signature of a hash, which may be empty
+   */
+  BackupManifest write(FullBackupWriter target, UnaryOperator<String> signer) throws IOException {
     BackupManifest manifest =
-        new BackupManifest(cluster, incarnation, shards, snapshots, hashFiles(root));
-    String text = manifest.toText();
-    DurableFiles.replace(
-        root.resolve(NAME), (text + "check " + sha256(text) + "\n").getBytes(UTF_8));
+        new BackupManifest(cluster, incarnation, shards, snapshots, target.hashes());
+    String lines = manifest.toText();
+    String signature = signer.apply(sha256(lines));
+    String text = signature.isEmpty() ? lines : lines + "signature " + signature + "\n";
+    target.finish(file(target.root()), (text + "check " + sha256(text) + "\n").getBytes(UTF_8));
     return manifest;
   }
 
-  /**
-   * Reads the manifest and verifies every file against it.
-   *
-   * @throws StorageException naming a missing, changed or extra file
-   */
-  public static BackupManifest readAndVerify(Path root) throws IOException {
+  /** Only the last line counts as a signature, so that no line can be added after it. */
+  public static Signed readSignature(Path root) throws IOException {
+    String text = readText(root);
+    Matcher signed = SIGNED.matcher(text);
+    return signed.matches()
+        ? new Signed(sha256(signed.group(1)), signed.group(2))
+        : new Signed(sha256(text), "");
+  }
+
+  /** The manifest's lines without their checksum. */
+  private static String readText(Path root) throws IOException {
     Path file = root.resolve(NAME);
     if (!Files.isRegularFile(file)) {
       throw new StorageException(
@@ -80,7 +100,16 @@ public record BackupManifest(
       throw new StorageException(
           file + " is damaged: its checksum does not match. Use another backup.");
     }
-    BackupManifest manifest = parse(file, text.substring(0, check));
+    return text.substring(0, check);
+  }
+
+  /**
+   * Reads the manifest and verifies every file against it.
+   *
+   * @throws StorageException naming a missing, changed or extra file
+   */
+  public static BackupManifest readAndVerify(Path root) throws IOException {
+    BackupManifest manifest = parse(file(root), readText(root));
     Map<String, String> found = hashFiles(root);
     for (Map.Entry<String, String> entry : manifest.files().entrySet()) {
       String hash = found.remove(entry.getKey());
@@ -150,7 +179,7 @@ public record BackupManifest(
   }
 
   private static String sha256(Path file) throws IOException {
-    MessageDigest digest = newDigest();
+    MessageDigest digest = BackupKeys.newDigest();
     try (InputStream in = Files.newInputStream(file)) {
       byte[] buffer = new byte[64 * 1024];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
@@ -161,14 +190,6 @@ public record BackupManifest(
   }
 
   private static String sha256(String text) {
-    return HexFormat.of().formatHex(newDigest().digest(text.getBytes(UTF_8)));
-  }
-
-  private static MessageDigest newDigest() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(BackupKeys.newDigest().digest(text.getBytes(UTF_8)));
   }
 }

@@ -3,6 +3,8 @@ package io.seatkeeper.replication.cluster;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.backupfile.BackupKeys;
+import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerRefusedException;
@@ -34,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,13 +63,15 @@ public final class ClusterBackup {
   private ClusterBackup() {}
 
   /** Copies a cluster, which does not rebalance meanwhile. */
-  static BackupManifest take(ClusterSetup cluster, Path target) throws IOException {
+  static BackupManifest take(
+      ClusterSetup cluster, FullBackupWriter target, UnaryOperator<String> signer)
+      throws IOException {
     List<PeerStatus> nodes = cluster.hellos();
     PeerChannels peers = cluster.peers();
     announceRunning(peers, nodes, true);
     try {
       awaitMoves(cluster);
-      BackupManifest manifest = copy(peers, nodes, cluster::placements, target);
+      BackupManifest manifest = copy(peers, nodes, cluster::placements, target, signer);
       notifyFinished(peers, nodes);
       return manifest;
     } finally {
@@ -120,18 +125,20 @@ public final class ClusterBackup {
    *
    * @param placements fetches the groups' placements from the catalogue's leader
    * @param target an empty directory, or none yet
+   * @param signer returns the signature of the manifest's hash
    * @throws PeerRefusedException when a group moves; the directory then has no manifest
    */
   public static BackupManifest copy(
       PeerChannels peers,
       List<PeerStatus> nodes,
       Supplier<List<ShardPlacementView>> placements,
-      Path target)
+      FullBackupWriter target,
+      UnaryOperator<String> signer)
       throws IOException {
-    requireEmpty(target);
+    requireEmpty(target.root());
     List<ShardPlacementView> before = placements.get();
     requireNoMoves(before, before);
-    createTarget(target);
+    createTarget(target.root());
     PeerStatus first = nodes.getFirst();
     // A node that has just joined may not have begun the log of personal data.
     List<String> logs =
@@ -145,8 +152,9 @@ public final class ClusterBackup {
       snapshots.put(log, copy(peers, leaderOf(nodes, log), log, target));
     }
     requireConsistent(before, placements.get(), snapshots.keySet());
-    return BackupManifest.write(
-        target, first.cluster(), first.incarnation(), first.shards(), snapshots);
+    return new BackupManifest(
+            first.cluster(), first.incarnation(), first.shards(), snapshots, Map.of())
+        .write(target, signer);
   }
 
   private static void requireConsistent(
@@ -203,31 +211,30 @@ public final class ClusterBackup {
    *     no files
    * @param target an empty directory, or none yet
    */
-  public static BackupManifest copyDirectory(Path data, BackupManifest wanted, Path target)
+  public static BackupManifest copyDirectory(
+      Path data, BackupManifest wanted, FullBackupWriter target, BackupKeys keys)
       throws IOException {
-    prepareTarget(target);
+    requireEmpty(target.root());
+    createTarget(target.root());
     for (Map.Entry<String, SnapshotId> log : wanted.snapshots().entrySet()) {
       Path from = DataDirectory.groupFolder(data, log.getKey());
-      Path place = BackupManifest.logFolder(target, log.getKey());
-      DurableFiles.createDirectories(place);
-      Files.copy(
-          from.resolve("snapshots").resolve(log.getValue().fileName()), place.resolve(SNAPSHOT));
-      DurableFiles.syncFile(place.resolve(SNAPSHOT));
+      Path snapshot = from.resolve("snapshots").resolve(log.getValue().fileName());
+      target.write(snapshotFile(target.root(), log.getKey()), out -> Files.copy(snapshot, out));
       // They are longer than the snapshot knows by now; a restore cuts that off.
-      DurableFiles.copyTree(from.resolve(AUDIT), place.resolve(AUDIT));
+      copyTree(from.resolve(AUDIT), auditFolder(target.root(), log.getKey()), target);
     }
-    return BackupManifest.write(
-        target, wanted.cluster(), wanted.incarnation(), wanted.shards(), wanted.snapshots());
+    return wanted.write(target, keys::signManifest);
   }
 
-  /**
-   * Creates the directory for a backup.
-   *
-   * @throws StorageException when it is not empty
-   */
-  public static void prepareTarget(Path target) throws IOException {
-    requireEmpty(target);
-    createTarget(target);
+  private static void copyTree(Path from, Path to, FullBackupWriter target) throws IOException {
+    for (Path child : DurableFiles.list(from)) {
+      Path copy = to.resolve(from.relativize(child));
+      if (Files.isDirectory(child)) {
+        copyTree(child, copy, target);
+      } else {
+        target.write(copy, out -> Files.copy(child, out));
+      }
+    }
   }
 
   public static Path snapshotFile(Path backup, String log) {
@@ -262,8 +269,8 @@ public final class ClusterBackup {
         "No node leads " + group + " now, so it cannot be backed up. Try again.");
   }
 
-  private static SnapshotId copy(PeerChannels peers, String leader, String group, Path target)
-      throws IOException {
+  private static SnapshotId copy(
+      PeerChannels peers, String leader, String group, FullBackupWriter target) throws IOException {
     try {
       peers
           .call(
@@ -276,10 +283,7 @@ public final class ClusterBackup {
     if (download == null) {
       throw new IOException("The leader of " + group + " lost its snapshot. Try again.");
     }
-    Path place = BackupManifest.logFolder(target, group);
-    DurableFiles.createDirectories(place);
-    download.downloadSnapshot(place.resolve(SNAPSHOT));
-    download.downloadAuditLogs(place.resolve(AUDIT));
+    download.backUp(target, snapshotFile(target.root(), group), auditFolder(target.root(), group));
     return download.snapshot();
   }
 

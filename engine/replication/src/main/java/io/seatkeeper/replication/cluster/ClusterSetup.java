@@ -5,6 +5,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
+import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -304,7 +306,7 @@ public final class ClusterSetup implements AutoCloseable {
     return config.time();
   }
 
-  PeerChannels peers() {
+  public PeerChannels peers() {
     return peers;
   }
 
@@ -339,7 +341,13 @@ public final class ClusterSetup implements AutoCloseable {
    * @throws StorageException when the directory is not empty
    */
   public BackupManifest backup(Path target) throws IOException {
-    return ClusterBackup.take(this, target);
+    return backup(FullBackupWriter.unencrypted(target), _ -> "");
+  }
+
+  /** The same through a writer that may encrypt, and with a signature of the manifest's hash. */
+  public BackupManifest backup(FullBackupWriter target, UnaryOperator<String> signer)
+      throws IOException {
+    return ClusterBackup.take(this, target, signer);
   }
 
   /**

@@ -124,6 +124,15 @@ public final class PeerWorkerPool implements WorkerPool {
         * (1 + WEIGHT_OF_CHOICE * Collections.frequency(chosen, node.node()));
   }
 
+  /** The message that has a node run a piece of work, once it has caught up with the tokens. */
+  static byte[] request(String kind, List<CausalToken> tokens, byte[] piece) {
+    return new PeerWriter()
+        .text(kind)
+        .list(tokens, (to, token) -> to.text(token.toString()))
+        .bytes(piece)
+        .toBytes();
+  }
+
   private byte[] runDelegatedWork(byte[] message) throws Exception {
     PeerReader request = new PeerReader(message);
     PeerService.BlockingHandler handler = handlers.get(request.text());
@@ -156,12 +165,8 @@ public final class PeerWorkerPool implements WorkerPool {
   private record Peer(PeerWorkerPool pool, String address, String kind) implements Worker {
     @Override
     public byte[] call(byte[] request) throws InterruptedException {
-      byte[] message =
-          new PeerWriter()
-              .text(kind)
-              .list(pool.logs(), (to, log) -> to.text(log.lastWriteToken().toString()))
-              .bytes(request)
-              .toBytes();
+      List<CausalToken> tokens = pool.logs().stream().map(LocalShard::lastWriteToken).toList();
+      byte[] message = request(kind, tokens, request);
       try {
         return await(pool.peers.call(address, PeerMethod.DELEGATE, message, TIMEOUT.toMillis()));
       } catch (ExecutionException | TimeoutException e) {

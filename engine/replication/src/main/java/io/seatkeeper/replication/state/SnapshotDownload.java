@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.state;
 
 import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
@@ -8,7 +9,8 @@ import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
 import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,14 +81,28 @@ public record SnapshotDownload(
   public void downloadAuditLogs(Path root) throws IOException {
     DurableFiles.createDirectories(root);
     for (Item auditFile : auditFiles) {
-      Path target = root.resolve(auditFile.path()).normalize();
-      if (!target.startsWith(root)) {
-        throw new IOException("'" + auditFile.path() + "' is not an audit file.");
-      }
+      Path target = resolve(root, auditFile);
       DurableFiles.createDirectories(Objects.requireNonNull(target.getParent()));
       copy(AUDIT, auditFile, target);
     }
     DurableFiles.syncDirectories(root);
+  }
+
+  /** Streams the snapshot and the audit logs into a full backup. */
+  public void backUp(FullBackupWriter backup, Path snapshotFile, Path auditRoot)
+      throws IOException {
+    backup.write(snapshotFile, out -> fetch(SNAPSHOT, file, 0, out));
+    for (Item auditFile : auditFiles) {
+      backup.write(resolve(auditRoot, auditFile), out -> fetch(AUDIT, auditFile, 0, out));
+    }
+  }
+
+  private static Path resolve(Path root, Item auditFile) throws IOException {
+    Path target = root.resolve(auditFile.path()).normalize();
+    if (!target.startsWith(root)) {
+      throw new IOException("'" + auditFile.path() + "' is not an audit file.");
+    }
+    return target;
   }
 
   private void copy(String kind, Item item, Path target) throws IOException {
@@ -95,26 +111,25 @@ public record SnapshotDownload(
     }
     try (FileChannel channel =
         FileChannel.open(target, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
-      long position = channel.size();
-      while (position < item.bytes()) {
-        byte[] piece =
-            call(
-                peers,
-                address,
-                PeerMethod.FETCH,
-                new PeerWriter()
-                    .text(group)
-                    .text(kind)
-                    .text(item.path())
-                    .number(position)
-                    .toBytes());
-        if (piece.length == 0) {
-          throw new IOException(item.path() + " shrank during the download.");
-        }
-        DurableFiles.writeFully(channel, ByteBuffer.wrap(piece));
-        position += piece.length;
-      }
+      fetch(kind, item, channel.size(), Channels.newOutputStream(channel));
       channel.force(true);
+    }
+  }
+
+  private void fetch(String kind, Item item, long from, OutputStream out) throws IOException {
+    long position = from;
+    while (position < item.bytes()) {
+      byte[] piece =
+          call(
+              peers,
+              address,
+              PeerMethod.FETCH,
+              new PeerWriter().text(group).text(kind).text(item.path()).number(position).toBytes());
+      if (piece.length == 0) {
+        throw new IOException(item.path() + " shrank during the download.");
+      }
+      out.write(piece);
+      position += piece.length;
     }
   }
 

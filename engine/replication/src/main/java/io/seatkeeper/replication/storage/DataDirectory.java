@@ -126,7 +126,17 @@ public final class DataDirectory implements AutoCloseable {
   public static void initialise(Path root, NodeIdentity identity, Populator populator) {
     requireUninitialised(root);
     try (DataDirectory directory = open(root, lock -> openUnfinished(root, lock, identity))) {
-      populator.fill(directory);
+      try {
+        populator.fill(directory);
+      } catch (IOException | RuntimeException e) {
+        // Half of a restore is of no use, and has the plain text of a backup.
+        try {
+          deleteParts(root);
+        } catch (IOException another) {
+          e.addSuppressed(another);
+        }
+        throw e;
+      }
       DurableFiles.rename(root.resolve(UNFINISHED), root.resolve(TENTATIVE));
     } catch (IOException e) {
       throw new StorageException(
@@ -200,7 +210,8 @@ public final class DataDirectory implements AutoCloseable {
     return NodeIdentity.read(root.resolve(FORMED));
   }
 
-  private static void requireUninitialised(Path root) {
+  /** Throws a {@link StorageException} if a directory belongs to a node. */
+  public static void requireUninitialised(Path root) {
     if (isInitialised(root)) {
       throw new StorageException(
           "The data directory "
@@ -218,14 +229,18 @@ public final class DataDirectory implements AutoCloseable {
     FileIdentity.requireStableFileSystem(root.resolve("version"));
     Path unfinished = root.resolve(UNFINISHED);
     if (Files.exists(unfinished)) {
-      for (String part : PARTS) {
-        DurableFiles.deleteTree(root.resolve(part));
-      }
+      deleteParts(root);
     } else {
       requireNoData(root);
     }
     identity.write(unfinished);
     return new DataDirectory(root, lockChannel, identity, false);
+  }
+
+  private static void deleteParts(Path root) throws IOException {
+    for (String part : PARTS) {
+      DurableFiles.deleteTree(root.resolve(part));
+    }
   }
 
   private static void requireNoData(Path root) {

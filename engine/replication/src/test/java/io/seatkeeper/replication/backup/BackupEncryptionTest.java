@@ -12,6 +12,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
@@ -156,7 +157,8 @@ final class BackupEncryptionTest {
         file,
         "# two keys\r\n" + unused + "\r\n" + identity.getPrivate() + "\r\n",
         StandardCharsets.UTF_16);
-    new BackupDecryption(file).copyDecrypted(backup, root.resolve("plain"));
+    new BackupCopier(new BackupDecryption(file), BackupKeys.NONE)
+        .copy(backup, root.resolve("plain"), false);
     return root.resolve("plain");
   }
 }

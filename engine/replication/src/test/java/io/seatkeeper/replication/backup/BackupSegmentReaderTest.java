@@ -22,7 +22,8 @@ final class BackupSegmentReaderTest {
   @BeforeEach
   void write(@TempDir Path folder) throws IOException {
     file = folder.resolve("entries");
-    try (BackupSegment.Writer writer = new BackupSegment.Writer(file, 7, BackupEncryption.NONE)) {
+    try (BackupSegment.Writer writer =
+        new BackupSegment.Writer(file, 7, BackupEncryption.NONE, (_, _) -> {})) {
       for (int index = 0; index < 3; index++) {
         writer.add(
             new BackupSegment.Entry(new SnapshotId(1, index), EntryFormat.write(5, 6, List.of())));

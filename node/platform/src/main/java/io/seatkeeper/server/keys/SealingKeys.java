@@ -2,6 +2,7 @@ package io.seatkeeper.server.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.replication.backupfile.BackupKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +82,12 @@ public final class SealingKeys {
     }
   }
 
+  /** The keys in a data directory, which has none before feature version 31. */
+  public static SealingKeys readIn(Path dataDirectory) throws IOException {
+    Path file = dataDirectory.resolve(FILE);
+    return Files.exists(file) ? read(file) : NONE;
+  }
+
   /** Reads the text that {@link #format} returns. */
   public static SealingKeys parse(String text) {
     Map<String, byte[]> keys = new LinkedHashMap<>();
@@ -110,6 +117,10 @@ public final class SealingKeys {
     Map<String, byte[]> all = new LinkedHashMap<>(byId);
     others.byId.forEach(all::putIfAbsent);
     return new SealingKeys(all);
+  }
+
+  public BackupKeys backupKeys() {
+    return BackupKeys.derivedFrom(byId);
   }
 
   /** Encrypts a secret with one of these keys. */

@@ -3,8 +3,10 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.backup.BackupEncryption;
 import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
+import io.seatkeeper.replication.coordination.BackupSigning;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.snapshot.SnapshotId;
@@ -14,6 +16,7 @@ import io.seatkeeper.server.api.admin.cluster.BackupResponses.BackupStatus;
 import io.seatkeeper.server.api.admin.cluster.BackupResponses.BackupStep;
 import io.seatkeeper.server.api.admin.cluster.BackupResponses.LogSnapshot;
 import io.seatkeeper.server.json.Json;
+import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.upgrade.CellVersions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,13 +59,12 @@ final class BackupCommand extends AdminCommand.Subcommand {
       paramLabel = "KEY",
       description =
           "Encrypts the backup for this age public key; can be repeated (default: the setting"
-              + " 'backup.recipients'). The backup passes through a temporary directory in"
-              + " $TMPDIR.")
+              + " 'backup.recipients').")
   private @Nullable List<String> recipients;
 
   @FunctionalInterface
   private interface Copier {
-    BackupManifest copyTo(Path target) throws IOException, InterruptedException;
+    BackupManifest copyTo(FullBackupWriter target) throws IOException, InterruptedException;
   }
 
   @Override
@@ -76,7 +78,8 @@ final class BackupCommand extends AdminCommand.Subcommand {
         : runOnCluster(
             setup -> {
               printScope(CellVersions.directoryOf(setup.hellos()));
-              return backUpAndReport(setup::backup);
+              return backUpAndReport(
+                  to -> setup.backup(to, hash -> BackupSigning.request(setup, hash)));
             });
   }
 
@@ -115,7 +118,8 @@ final class BackupCommand extends AdminCommand.Subcommand {
 
   private int backUpAndReport(Copier copy) {
     try {
-      BackupManifest manifest = createBackup(copy, Objects.requireNonNull(target));
+      BackupManifest manifest =
+          copy.copyTo(new FullBackupWriter(Objects.requireNonNull(target), encryption()));
       System.out.println("Backed up cluster " + manifest.cluster() + ":");
       new TreeMap<>(manifest.snapshots())
           .forEach(
@@ -131,25 +135,6 @@ final class BackupCommand extends AdminCommand.Subcommand {
     }
   }
 
-  private BackupManifest createBackup(Copier copy, Path to)
-      throws IOException, InterruptedException {
-    BackupEncryption encryption = encryption();
-    if (!encryption.isEnabled()) {
-      return copy.copyTo(to);
-    }
-    try {
-      ClusterBackup.prepareTarget(to);
-    } catch (StorageException e) {
-      throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
-    }
-    return BackupInput.withTempDirectory(
-        scratch -> {
-          BackupManifest manifest = copy.copyTo(scratch.resolve("backup"));
-          encryption.encryptBackup(scratch.resolve("backup"), to);
-          return manifest;
-        });
-  }
-
   private BackupEncryption encryption() {
     BackupSettings settings = configuration().backup();
     if (recipients == null) {
@@ -163,7 +148,7 @@ final class BackupCommand extends AdminCommand.Subcommand {
   }
 
   /** The node writes the snapshots and records completion; this process copies the files. */
-  private static BackupManifest copyStandalone(Path data, Path target)
+  private static BackupManifest copyStandalone(Path data, FullBackupWriter target)
       throws IOException, InterruptedException {
     LocalNodeClient node = LocalNodeClient.forDataDirectory(data);
     BackupState begun = requestBackupStep(node, false);
@@ -179,7 +164,8 @@ final class BackupCommand extends AdminCommand.Subcommand {
             snapshots,
             Map.of());
     try {
-      BackupManifest manifest = ClusterBackup.copyDirectory(data, wanted, target);
+      BackupManifest manifest =
+          ClusterBackup.copyDirectory(data, wanted, target, SealingKeys.readIn(data).backupKeys());
       requestBackupStep(node, true);
       return manifest;
     } catch (StorageException e) {

@@ -5,19 +5,22 @@ import io.seatkeeper.core.failure.StateDivergedException;
 import io.seatkeeper.core.state.InvariantBrokenException;
 import io.seatkeeper.replication.AuditDamagedException;
 import io.seatkeeper.replication.backup.BackupCondition;
+import io.seatkeeper.replication.backup.BackupCopier;
 import io.seatkeeper.replication.backup.BackupDecryption;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.DamagedBackupException;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
-import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.replication.backupfile.BackupKeys;
+import io.seatkeeper.replication.storage.ScratchFolder;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.server.api.admin.restore.LaterErasures;
 import io.seatkeeper.server.api.admin.restore.OtherBackups;
 import io.seatkeeper.server.keys.SealingKeys;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -25,6 +28,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -42,17 +46,16 @@ final class BackupInput {
   @Option(
       names = "--identity",
       paramLabel = "FILE",
-      description =
-          "For an encrypted backup: the file with its private key. The backup is decrypted to a"
-              + " temporary directory in $TMPDIR.")
+      description = "For an encrypted backup: the file with its private key.")
   private @Nullable Path identity;
 
   @Option(
       names = "--sealing-keys",
       paramLabel = "FILE",
       description =
-          "A copy of the file sealing.keys from a node's data directory. Without it, Stripe keys,"
-              + " mail passwords, webhook secrets and second factors must be entered again.")
+          "A copy of the file sealing.keys from a node's data directory. Without it, the backup's"
+              + " signatures are not checked, and Stripe keys, mail passwords, webhook secrets and"
+              + " second factors must be entered again.")
   private @Nullable Path sealingKeys;
 
   @Option(
@@ -64,13 +67,54 @@ final class BackupInput {
 
   @FunctionalInterface
   interface BackupAction {
-    int run(BackupSource source, BackupCondition condition)
+    /**
+     * @param scratch a private directory that is deleted afterwards
+     */
+    int run(BackupSource source, BackupCondition condition, Path scratch)
         throws IOException, InterruptedException;
   }
 
+  /** Provides the directory in which a command makes its scratch folder. */
   @FunctionalInterface
-  interface DirectoryAction<T> {
-    T run(Path directory) throws IOException, InterruptedException;
+  interface ScratchParent {
+    /**
+     * @param isSecret whether the folder gets a decrypted backup or sealing keys
+     */
+    Path prepare(boolean isSecret) throws IOException;
+  }
+
+  /** The option of the commands that have no data directory to work in. */
+  static final class ScratchOption implements ScratchParent {
+    @Option(
+        names = "--scratch",
+        paramLabel = "DIR",
+        description =
+            "Where to keep the unencrypted copy while the command runs (default:"
+                + " ~/.cache/seatkeeper with --identity or --sealing-keys, otherwise $TMPDIR).")
+    private @Nullable Path directory;
+
+    @Override
+    public Path prepare(boolean isSecret) throws IOException {
+      if (directory == null && !isSecret) {
+        String variable = Objects.requireNonNullElse(System.getenv("TMPDIR"), "");
+        return Path.of(variable.isEmpty() ? System.getProperty("java.io.tmpdir") : variable);
+      }
+      Path parent = directory == null ? HomeFolder.expand("~/.cache/seatkeeper") : directory;
+      try {
+        Files.createDirectories(parent);
+      } catch (IOException _) {
+        // Reported below.
+      }
+      if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
+        throw new CommandException(
+            ExitCode.USAGE,
+            parent
+                + " is not a directory that this user can write. Specify one for the backup's"
+                + " unencrypted copy: --scratch DIR.");
+      }
+      ScratchFolder.deleteAbandoned(parent);
+      return parent;
+    }
   }
 
   SealingKeys sealingKeys() {
@@ -81,28 +125,16 @@ final class BackupInput {
     }
   }
 
-  /** Runs work in a private directory that is deleted afterwards, also after Ctrl-C. */
-  static <T> T withTempDirectory(DirectoryAction<T> work) throws IOException, InterruptedException {
-    String parent = Objects.requireNonNullElse(System.getenv("TMPDIR"), "");
-    Path scratch =
-        parent.isEmpty()
-            ? Files.createTempDirectory("seatkeeper-")
-            : Files.createTempDirectory(Path.of(parent), "seatkeeper-");
-    Thread cleanup = new Thread(() -> deleteTempDirectory(scratch));
-    Runtime.getRuntime().addShutdownHook(cleanup);
-    try {
-      return work.run(scratch);
-    } finally {
-      deleteTempDirectory(scratch);
-      Runtime.getRuntime().removeShutdownHook(cleanup);
-    }
+  boolean checksSignatures() {
+    return !sealingKeys().backupKeys().isEmpty();
   }
 
-  private static void deleteTempDirectory(Path scratch) {
+  private static void delete(ScratchFolder scratch) {
     try {
-      DurableFiles.deleteTree(scratch);
+      scratch.close();
     } catch (IOException e) {
-      System.err.println("seatkeeper: delete " + scratch + ", which has unencrypted data: " + e);
+      System.err.println(
+          "seatkeeper: delete " + scratch.path() + ", which has unencrypted data: " + e);
     }
   }
 
@@ -113,24 +145,49 @@ final class BackupInput {
    * @param noTime thrown if a time is given but the backup is not continuous
    * @param failure the message prefix if the backup cannot be read
    */
-  int open(@Nullable Instant wanted, CommandException noTime, String failure, BackupAction use)
+  int open(
+      @Nullable Instant wanted,
+      CommandException noTime,
+      String failure,
+      ScratchParent parent,
+      BackupAction use)
       throws InterruptedException {
     Path backup = Objects.requireNonNull(from);
+    BackupKeys keys = sealingKeys().backupKeys();
     try {
-      if (!BackupDecryption.isNeeded(backup)) {
-        return readLive(backup, wanted, noTime, use);
+      BackupDecryption decryption =
+          BackupDecryption.isNeeded(backup) ? new BackupDecryption(identityFile()) : null;
+      ScratchFolder scratch =
+          ScratchFolder.createIn(parent.prepare(identity != null || sealingKeys != null));
+      Thread afterInterrupt = new Thread(() -> delete(scratch));
+      Runtime.getRuntime().addShutdownHook(afterInterrupt);
+      try {
+        Reading reading = new Reading(wanted, noTime, scratch.path(), use);
+        if (keys.isEmpty()) {
+          System.err.println(
+              "seatkeeper: warning: without --sealing-keys, the backup's signatures could not be"
+                  + " checked. Whoever can write to its storage may have changed it.");
+        }
+        return decryption == null && keys.isEmpty()
+            ? readLive(backup, reading)
+            : readCopy(backup, new BackupCopier(decryption, keys), reading);
+      } finally {
+        delete(scratch);
+        Runtime.getRuntime().removeShutdownHook(afterInterrupt);
       }
-      BackupDecryption decryption = new BackupDecryption(identityFile());
-      return withTempDirectory(
-          plain -> {
-            decryption.copyDecrypted(backup, plain);
-            try {
-              return read(plain, wanted, noTime, use);
-            } catch (StorageException e) {
-              String message = String.valueOf(e.getMessage());
-              throw new StorageException(message.replace(plain.toString(), backup.toString()), e);
-            }
-          });
+    } catch (BackupCopier.UnsignedException e) {
+      throw new CommandException(
+          ExitCode.BROKEN,
+          e.getMessage()
+              + " Use this installation's sealing.keys, or another backup. Backups from before"
+              + " feature version 31 are not signed: if you trust the storage, omit"
+              + " --sealing-keys.",
+          e);
+    } catch (AccessDeniedException e) {
+      throw new CommandException(
+          ExitCode.BROKEN,
+          e.getFile() + " cannot be accessed by this user. Correct its owner or its mode.",
+          e);
     } catch (StorageException e) {
       throw new CommandException(ExitCode.BROKEN, String.valueOf(e.getMessage()), e);
     } catch (IOException
@@ -143,15 +200,13 @@ final class BackupInput {
   }
 
   /** The erasures that the node's continuous backup and those beside this one record. */
-  LaterErasures readErasures(@Nullable BackupSettings configured, BackupCondition condition)
-      throws IOException, InterruptedException {
-    Path backup = Objects.requireNonNull(from);
-    return identity == null
-        ? new OtherBackups(backup, null).readErasures(configured, condition)
-        : withTempDirectory(
-            scratch ->
-                new OtherBackups(backup, new OtherBackups.Keys(identityFile(), scratch))
-                    .readErasures(configured, condition));
+  LaterErasures readErasures(
+      @Nullable BackupSettings configured, BackupCondition condition, Path scratch)
+      throws InterruptedException {
+    OtherBackups.Keys keys =
+        new OtherBackups.Keys(
+            identity == null ? null : identityFile(), sealingKeys().backupKeys(), scratch);
+    return new OtherBackups(Objects.requireNonNull(from), keys).readErasures(configured, condition);
   }
 
   private Path identityFile() {
@@ -167,13 +222,34 @@ final class BackupInput {
     return identity;
   }
 
-  /** A running node deletes files that it has replaced, which is no damage. */
-  private int readLive(
-      Path folder, @Nullable Instant wanted, CommandException noTime, BackupAction use)
+  private record Reading(
+      @Nullable Instant wanted, CommandException noTime, Path scratch, BackupAction use) {}
+
+  private int readCopy(Path backup, BackupCopier copier, Reading reading)
       throws IOException, InterruptedException {
+    Path plain = reading.scratch.resolve("backup");
+    try {
+      BackupCopier.Report report = copier.copy(backup, plain, acceptLoss);
+      warn(plain, report.omitted());
+      if (!report.unusedKeys().isEmpty()) {
+        System.err.println(
+            "seatkeeper: warning: not all of the backup is signed by the sealing keys "
+                + String.join(", ", report.unusedKeys())
+                + ". That is normal if it is older than they are. If somebody may have the other"
+                + " keys, remove their lines from the file, and repeat this command.");
+      }
+      return read(plain, report.rejected(), reading);
+    } catch (StorageException e) {
+      String message = String.valueOf(e.getMessage());
+      throw new StorageException(message.replace(plain.toString(), backup.toString()), e);
+    }
+  }
+
+  /** A running node deletes files that it has replaced, which is no damage. */
+  private int readLive(Path folder, Reading reading) throws IOException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return read(folder, wanted, noTime, use);
+        return read(folder, List.of(), reading);
       } catch (NoSuchFileException | StorageException e) {
         if (attempt == MAX_READS
             || !(e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException)) {
@@ -185,14 +261,22 @@ final class BackupInput {
     }
   }
 
-  private int read(Path folder, @Nullable Instant wanted, CommandException noTime, BackupAction use)
+  /**
+   * @param rejected a sentence for each file that is not as it was signed, which counts as damage
+   */
+  private int read(Path folder, List<String> rejected, Reading reading)
       throws IOException, InterruptedException {
+    warn(folder, rejected);
     try {
-      BackupSource source = openSource(folder, wanted, noTime);
-      BackupCondition condition = source.condition();
-      warn(folder, condition.damage());
-      warn(folder, condition.losses());
-      return use.run(source, condition);
+      BackupSource source = openSource(folder, reading.wanted, reading.noTime);
+      BackupCondition found = source.condition();
+      warn(folder, found.damage());
+      warn(folder, found.losses());
+      List<String> damage = Stream.concat(rejected.stream(), found.damage().stream()).toList();
+      return reading.use.run(
+          source,
+          new BackupCondition(found.intactUntil(), damage, found.losses()),
+          reading.scratch);
     } catch (DamagedBackupException e) {
       warn(folder, e.condition().damage());
       printCoverage(e.condition(), System.err);

@@ -25,6 +25,7 @@ import picocli.CommandLine.Option;
     })
 final class LaterSalesCommand implements Callable<Integer> {
   @Mixin private BackupInput backup = new BackupInput();
+  @Mixin private BackupInput.ScratchOption scratchParent = new BackupInput.ScratchOption();
 
   @Option(
       names = "--after",
@@ -51,7 +52,8 @@ final class LaterSalesCommand implements Callable<Integer> {
         BackupInput.parseTime(after),
         backup.notContinuousError(ExitCode.BROKEN, "--after"),
         "The backup cannot be read",
-        (source, _) -> {
+        scratchParent,
+        (source, _, _) -> {
           LaterSalesReport report = new LaterSalesReport(source);
           report.write(stripe ? fetchStripePayments(report) : List.of(), System.out);
           System.err.println(

@@ -2,9 +2,13 @@ package io.seatkeeper.server.cli;
 
 import io.seatkeeper.replication.backup.BackupCondition;
 import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.PrivateFolder;
+import io.seatkeeper.replication.storage.ScratchFolder;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.api.admin.restore.LaterErasures;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +56,8 @@ final class RestoreCommand extends AdminCommand.Subcommand {
         wanted,
         backup.notContinuousError(ExitCode.USAGE, "--until"),
         FAILURE,
-        (source, condition) -> {
+        _ -> prepareDataDirectory(data),
+        (source, condition, scratch) -> {
           if (source instanceof RestorePoint point) {
             System.out.println("Restoring to " + BackupInput.formatTime(point.wallMillis()) + ".");
             if (wanted != null && wanted.toEpochMilli() != point.wallMillis()) {
@@ -60,12 +65,21 @@ final class RestoreCommand extends AdminCommand.Subcommand {
             }
           }
           BackupInput.printCoverage(condition, System.out);
-          LaterErasures erasures = backup.readErasures(configuration().backup(), condition);
+          LaterErasures erasures =
+              backup.readErasures(configuration().backup(), condition, scratch);
           printReport(
               ClusterRestore.restore(
                   source, backup.sealingKeys(), data, quarantine, TIME, erasures));
           return ExitCode.OK;
         });
+  }
+
+  /** Plain text exists only in the data directory, which is about to get it anyway. */
+  private static Path prepareDataDirectory(Path data) throws IOException {
+    ScratchFolder.deleteAbandoned(data);
+    DataDirectory.requireUninitialised(data);
+    PrivateFolder.createForOwner(data);
+    return data;
   }
 
   private void printReport(ClusterRestore.Report report) {
@@ -108,7 +122,7 @@ final class RestoreCommand extends AdminCommand.Subcommand {
       name = "drill",
       mixinStandardHelpOptions = true,
       description = {
-        "Tests a backup: restores it to a temporary directory in $TMPDIR, verifies it, reports, and"
+        "Tests a backup: restores it to a temporary directory, verifies it, reports, and"
             + " deletes the copy.",
         "Starts no node and opens no network connection."
       },
@@ -121,6 +135,7 @@ final class RestoreCommand extends AdminCommand.Subcommand {
       })
   static final class Drill implements Callable<Integer> {
     @Mixin private BackupInput backup = new BackupInput();
+    @Mixin private BackupInput.ScratchOption scratchParent = new BackupInput.ScratchOption();
 
     @Option(names = "--until", paramLabel = "TIME", description = UNTIL)
     private @Nullable String until;
@@ -140,14 +155,13 @@ final class RestoreCommand extends AdminCommand.Subcommand {
           BackupInput.parseTime(until),
           backup.notContinuousError(ExitCode.USAGE, "--until"),
           FAILURE,
-          (source, condition) -> {
+          scratchParent,
+          (source, condition, scratch) -> {
             BackupInput.printCoverage(condition, System.out);
             return evaluateRestore(
                 condition,
-                BackupInput.withTempDirectory(
-                    scratch ->
-                        ClusterRestore.restore(
-                            source, backup.sealingKeys(), scratch.resolve("data"), true, TIME)));
+                ClusterRestore.restore(
+                    source, backup.sealingKeys(), scratch.resolve("data"), true, TIME));
           });
     }
 
@@ -175,8 +189,9 @@ final class RestoreCommand extends AdminCommand.Subcommand {
                 .formatted(BackupInput.formatTime(end), maxAgeHours));
       }
       System.out.println(
-          "The backup is intact: checksums, state hashes, audit logs and invariants were"
-              + " verified.");
+          "The backup is intact: "
+              + (backup.checksSignatures() ? "signatures, " : "")
+              + "checksums, state hashes, audit logs and invariants were verified.");
       return ExitCode.OK;
     }
   }

@@ -5,6 +5,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.raft.ListenCheck;
 import io.seatkeeper.replication.raft.ListenException;
+import io.seatkeeper.replication.storage.ScratchFolder;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.gateway.GatewayConfig;
 import io.seatkeeper.server.gateway.GatewayServer;
@@ -206,6 +207,8 @@ public final class ServeCommand implements Callable<Integer> {
 
   private static SeatkeeperServer start(Configuration configuration, FatalExit fatalExit) {
     try {
+      // A restore may have been killed just before its end.
+      ScratchFolder.deleteAbandoned(configuration.node().dataDirectory());
       return SeatkeeperServer.start(
           new ServerConfig(
               configuration.node(),

@@ -6,6 +6,8 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.replication.backupfile.BackupKeys;
+import io.seatkeeper.replication.coordination.BackupSigning;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
@@ -40,6 +42,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,6 +61,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final ActiveMailServer mail;
   private final TimeSource time;
   private final Tracing tracing;
+  private final Supplier<BackupKeys> backupKeys;
   private final InitialKeysFile initialKeysFile;
   private final @Nullable WorkspaceKeys freshKeys;
   private final IdempotencySizingTask idempotencySizingTask;
@@ -98,6 +102,8 @@ public final class SeatkeeperServer implements AutoCloseable {
         new Keyring(
             () -> node.shard().read(Keyring.Stored::read), config.node().dataDirectory(), time);
     this.freshKeys = LogBootstrap.run(config, node, keyring, initialKeysFile);
+    this.backupKeys = () -> keyring.sealingKeys().backupKeys();
+    BackupSigning.serve(node.workers(), backupKeys);
     boolean delivered = freshKeys != null && deliverKeys.test(freshKeys);
     this.idempotencySizingTask = new IdempotencySizingTask(node, config.retries());
     idempotencySizingTask.start(scheduler);
@@ -256,7 +262,8 @@ public final class SeatkeeperServer implements AutoCloseable {
    * @param name the node's name
    */
   public synchronized void startBackup(BackupSettings settings, String name) {
-    ContinuousBackup follows = ContinuousBackup.start(node, settings, name, restores::isReleased);
+    ContinuousBackup follows =
+        ContinuousBackup.start(node, settings, name, restores::isReleased, backupKeys);
     BackupMetrics.register(follows, metricRegistry);
     backup = follows;
   }

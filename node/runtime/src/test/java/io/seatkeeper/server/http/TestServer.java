@@ -11,12 +11,9 @@ import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeConfig.Patience;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.cluster.BackupManifest;
-import io.seatkeeper.replication.cluster.ClusterBackup;
+import io.seatkeeper.replication.backup.BackupEncryption;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
-import io.seatkeeper.replication.snapshot.SnapshotId;
-import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
@@ -355,13 +352,7 @@ public final class TestServer implements AutoCloseable {
 
   /** Makes a full backup, as {@code admin backup} does of a standalone node. */
   public void backUpTo(Path target) throws IOException, InterruptedException {
-    NodeIdentity own = server.node().identity();
-    Map<String, SnapshotId> snapshots = ClusterBackup.takeSnapshots(server.node().logs());
-    ClusterBackup.copyDirectory(
-        config.node().dataDirectory(),
-        new BackupManifest(
-            own.cluster().toString(), own.incarnation(), own.shards(), snapshots, Map.of()),
-        target);
+    TestBackups.write(this, target, BackupEncryption.NONE);
   }
 
   /** Stops the node, whose backup then reaches up to now in every log. */

@@ -9,10 +9,12 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.backup.BackupCopier;
 import io.seatkeeper.replication.backup.BackupDecryption;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.Locality;
@@ -116,7 +118,8 @@ final class OpenedInstallation implements AutoCloseable {
       return backup;
     }
     Path plain = backup.resolveSibling("decrypted");
-    new BackupDecryption(saved.backupKey()).copyDecrypted(backup, plain);
+    new BackupCopier(new BackupDecryption(saved.backupKey()), BackupKeys.NONE)
+        .copy(backup, plain, false);
     return plain;
   }
 

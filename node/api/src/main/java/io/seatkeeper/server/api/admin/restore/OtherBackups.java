@@ -1,10 +1,12 @@
 package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.replication.backup.BackupCondition;
+import io.seatkeeper.replication.backup.BackupCopier;
 import io.seatkeeper.replication.backup.BackupDecryption;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.storage.DurableFiles;
@@ -23,16 +25,16 @@ import org.jspecify.annotations.Nullable;
  * The backups that may record later erasures than the one that is restored: the node's continuous
  * backup, and those that lie beside the restored one.
  *
- * @param keys null if no private key was given
+ * @param keys null if neither a private key nor sealing keys were given
  */
 public record OtherBackups(Path restored, @Nullable Keys keys) {
-
   /**
-   * The means to read encrypted backups.
+   * The means to read encrypted backups, and to reject forged ones.
    *
-   * @param scratch a private directory for the decrypted copies
+   * @param identity null for none
+   * @param scratch a private directory for the copies
    */
-  public record Keys(Path identity, Path scratch) {}
+  public record Keys(@Nullable Path identity, BackupKeys signatures, Path scratch) {}
 
   /**
    * Reads their erasures. One that cannot be read is reported, and does not stop the restore.
@@ -87,15 +89,19 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
   }
 
   private List<PersonalDataView> read(Path backup) throws IOException, InterruptedException {
-    if (!BackupDecryption.isNeeded(backup)) {
-      return readPlain(backup);
+    BackupDecryption decryption = null;
+    if (BackupDecryption.isNeeded(backup)) {
+      if (keys == null || keys.identity == null) {
+        throw new IOException("it is encrypted. Restore again with --identity FILE.");
+      }
+      decryption = new BackupDecryption(keys.identity);
     }
-    if (keys == null) {
-      throw new IOException("it is encrypted. Restore again with --identity FILE.");
+    if (keys == null || (decryption == null && keys.signatures.isEmpty())) {
+      return readPlain(backup);
     }
     Path plain = Files.createTempDirectory(keys.scratch, "backup");
     try {
-      new BackupDecryption(keys.identity).copyPersonalData(backup, plain);
+      var _ = new BackupCopier(decryption, keys.signatures).copyPersonalData(backup, plain);
       return readPlain(plain);
     } finally {
       DurableFiles.deleteTree(plain);

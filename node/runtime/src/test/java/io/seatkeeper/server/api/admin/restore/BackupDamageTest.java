@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.replication.backup.BackupCondition;
+import io.seatkeeper.replication.backup.BackupCopier;
 import io.seatkeeper.replication.backup.BackupDecryption;
 import io.seatkeeper.replication.backup.BackupEncryption;
 import io.seatkeeper.replication.backup.BackupSource;
@@ -13,6 +14,7 @@ import io.seatkeeper.replication.backup.DamagedBackupException;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.backup.RestoredLogs;
+import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -54,7 +56,7 @@ class BackupDamageTest {
   }
 
   /** A backup, with what it restores to while it is intact. */
-  private record Sample(Path folder, boolean redundant, Restored intact) {}
+  private record Sample(Path folder, BackupKeys keys, boolean redundant, Restored intact) {}
 
   /**
    * The result of a restore.
@@ -84,7 +86,13 @@ class BackupDamageTest {
       Path node = twice.resolve(twice.relativize(files(twice, ".*").getFirst()).subpath(0, 2));
       DurableFiles.copyTree(node, node.resolveSibling("z" + node.getFileName()));
       for (Path folder : List.of(backups.full(), backups.continuous(), twice)) {
-        SAMPLES.add(new Sample(folder, folder.equals(twice), restore(folder)));
+        SAMPLES.add(
+            new Sample(
+                folder, BackupKeys.NONE, folder.equals(twice), restore(folder, BackupKeys.NONE)));
+      }
+      BackupKeys signers = SealingKeys.readIn(twice.resolveSibling("data")).backupKeys();
+      for (Path folder : List.of(backups.full(), backups.continuous())) {
+        SAMPLES.add(new Sample(folder, signers, false, restore(folder, signers)));
       }
     }
   }
@@ -107,7 +115,8 @@ class BackupDamageTest {
     for (long seed = first; seed < first + Integer.getInteger("seatkeeper.seeds", 60); seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       Sample sample = SAMPLES.get(random.nextInt(SAMPLES.size()));
-      List<Path> files = files(sample.folder, ".*");
+      List<Path> files =
+          files(sample.folder, sample.keys.isEmpty() ? "(?!.*/signatures/).*" : ".*");
       Path file = files.get(random.nextInt(files.size()));
       Damage damage = Damage.values()[random.nextInt(Damage.values().length)];
       // Headers are small, and would hardly ever be hit.
@@ -118,7 +127,7 @@ class BackupDamageTest {
       String trial = "seed %d: %s at byte %d of %s".formatted(seed, damage, at, file);
 
       try (AutoCloseable _ = damaged(file, damage, at, random.nextInt(8))) {
-        Restored restored = restore(sample.folder);
+        Restored restored = restore(sample.folder, sample.keys);
         if (sample.redundant) {
           assertThat(restored.reportsLoss()).as(trial).isFalse();
           assertThat(restored.content).as(trial).isEqualTo(sample.intact.content);
@@ -141,7 +150,7 @@ class BackupDamageTest {
 
     try (AutoCloseable _ = damaged(entries.getFirst(), Damage.FLIP, 30, 0);
         AutoCloseable _ = damaged(entries.getLast(), Damage.FLIP, 30, 0)) {
-      Restored restored = restore(sample.folder);
+      Restored restored = restore(sample.folder, sample.keys);
 
       assertThat(restored.content).isEqualTo(sample.intact.content);
       assertThat(Objects.requireNonNull(restored.condition).damage()).hasSize(2);
@@ -176,7 +185,8 @@ class BackupDamageTest {
   }
 
   private static boolean isNewestEntries(Path file) throws IOException {
-    List<Path> entries = files(Objects.requireNonNull(file.getParent()), ".*/entries-.*");
+    List<Path> entries =
+        files(Objects.requireNonNull(file.getParent()), "(?!.*/signatures/).*/entries-.*");
     return !entries.isEmpty() && entries.getLast().equals(file);
   }
 
@@ -194,13 +204,15 @@ class BackupDamageTest {
     return () -> Files.write(file, intact);
   }
 
-  private static Restored restore(Path backup) throws IOException, InterruptedException {
+  private static Restored restore(Path backup, BackupKeys keys)
+      throws IOException, InterruptedException {
     Path scratch = Files.createDirectory(root.resolve("scratch"));
     try {
       Path plain = backup;
-      if (BackupDecryption.isNeeded(backup)) {
+      if (BackupDecryption.isNeeded(backup) || !keys.isEmpty()) {
         plain = scratch.resolve("plain");
-        new BackupDecryption(root.resolve("identity")).copyDecrypted(backup, plain);
+        new BackupCopier(new BackupDecryption(root.resolve("identity")), keys)
+            .copy(backup, plain, false);
       }
       BackupSource source =
           RestorePoint.isContinuousBackup(plain)
@@ -211,7 +223,7 @@ class BackupDamageTest {
         source.restore(scratch.resolve("data"), directory -> read(directory, restored));
       }
       return restored;
-    } catch (StorageException | DamagedBackupException _) {
+    } catch (StorageException | DamagedBackupException | BackupCopier.UnsignedException _) {
       return new Restored(Map.of(), Map.of(), null);
     } finally {
       DurableFiles.deleteTree(scratch);

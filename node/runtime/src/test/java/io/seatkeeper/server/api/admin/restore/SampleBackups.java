@@ -8,6 +8,7 @@ import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestArchives;
+import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.vertx.core.json.JsonObject;
@@ -29,7 +30,7 @@ record SampleBackups(Path full, Path continuous) {
     server.awaitPersonalData();
     TestShop gala = TestShop.open(server, "gala");
     addHistory(server);
-    server.backUpTo(full);
+    TestBackups.write(server, full, encryption);
     server.close();
     // Each start begins new files of entries.
     for (int seat = 1; seat <= 3; seat++) {
@@ -41,11 +42,7 @@ record SampleBackups(Path full, Path continuous) {
       buy(gala.on(server), "Stalls-A-" + seat);
       server.closeWithBackup();
     }
-    if (!encryption.isEnabled()) {
-      return new SampleBackups(full, continuous);
-    }
-    encryption.encryptBackup(full, directory.resolve("encrypted"));
-    return new SampleBackups(directory.resolve("encrypted"), continuous);
+    return new SampleBackups(full, continuous);
   }
 
   /** An archived event, a purged one with an order, and an audit log of several segments. */

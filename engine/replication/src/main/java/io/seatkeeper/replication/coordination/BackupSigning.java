@@ -1,0 +1,70 @@
+package io.seatkeeper.replication.coordination;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.backupfile.BackupKeys;
+import io.seatkeeper.replication.cluster.ClusterSetup;
+import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerRefusedException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has a cluster's nodes sign the manifest of a full backup, through the peer port. The machine that
+ * makes the backup needs no sealing key.
+ */
+public final class BackupSigning {
+  private static final Logger LOGGER = LoggerFactory.getLogger(BackupSigning.class);
+  private static final String KIND = "backup-signature";
+  private static final long DEADLINE_MILLIS = 8_000;
+
+  private BackupSigning() {}
+
+  public static void serve(WorkerPool workers, Supplier<BackupKeys> keys) {
+    workers.registerHandler(
+        KIND, hash -> keys.get().signManifest(new String(hash, UTF_8)).getBytes(UTF_8));
+  }
+
+  /**
+   * Calls every node, because one may still lack a key.
+   *
+   * @return empty if the cluster has no sealing key yet
+   * @throws PeerRefusedException when no node responds, although all can sign
+   */
+  public static String request(ClusterSetup cluster, String hash) {
+    byte[] request = PeerWorkerPool.request(KIND, List.of(), hash.getBytes(UTF_8));
+    List<PeerStatus> nodes = cluster.hellos();
+    List<CompletableFuture<byte[]>> calls =
+        nodes.stream()
+            .map(
+                node ->
+                    cluster
+                        .peers()
+                        .call(node.address(), PeerMethod.DELEGATE, request, DEADLINE_MILLIS))
+            .toList();
+    Set<String> words = new TreeSet<>();
+    boolean responded = false;
+    for (CompletableFuture<byte[]> call : calls) {
+      try {
+        words.addAll(List.of(new String(call.join(), UTF_8).split(" ", -1)));
+        responded = true;
+      } catch (CompletionException e) {
+        LOGGER.debug("A node did not sign the backup: {}", NodeHealth.rootMessage(e));
+      }
+    }
+    int version = VersionedFeature.SEALED_SECRETS.sinceVersion();
+    if (!responded && nodes.stream().allMatch(node -> node.build().supportsVersion(version))) {
+      throw new PeerRefusedException("No node has signed the backup. Try again.");
+    }
+    return String.join(" ", words).strip();
+  }
+}
