@@ -164,7 +164,9 @@ public final class BackupCopier {
     }
     if (!acceptLoss && claimedEndMillis(omittedFolders) > claimedEndMillis(signedFolders)) {
       throw new UnsignedException(
-          String.join(" ", omitted) + " The signed part of the backup ends earlier.");
+          String.join(" ", omitted)
+              + " The signed part of the backup ends earlier. If several clusters share the folder,"
+              + " specify the subfolder of one.");
     }
   }
 

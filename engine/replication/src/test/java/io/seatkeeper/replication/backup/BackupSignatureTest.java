@@ -42,7 +42,7 @@ final class BackupSignatureTest {
 
   @TempDir private Path root;
   private Path folder;
-  private BackupCopier.Report report;
+  private BackupCopier.Report report = new BackupCopier.Report(List.of(), List.of(), Set.of());
 
   @BeforeEach
   void createFolder() throws IOException {

@@ -61,8 +61,8 @@ final class BackupInput {
   @Option(
       names = "--accept-loss",
       description =
-          "If a log is damaged in every node's backup: uses it up to the damage, instead of"
-              + " failing.")
+          "If a log is damaged in every node's backup, or its end is not signed: uses it up to"
+              + " there, instead of failing.")
   private boolean acceptLoss;
 
   @FunctionalInterface
