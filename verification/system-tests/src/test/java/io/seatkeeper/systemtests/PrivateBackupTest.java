@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.exceptionfactory.jagged.x25519.X25519KeyPairGenerator;
 import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.server.cli.NodeProcess.Surroundings;
+import io.seatkeeper.server.http.GeneratedVenue;
 import io.seatkeeper.server.keys.SealingKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,18 +30,17 @@ class PrivateBackupTest {
   static void backUp() throws Exception {
     KeyPair keys = new X25519KeyPairGenerator().generateKeyPair();
     Files.writeString(root.resolve("identity"), keys.getPrivate() + "\n");
-    try (RunningNode _ = RunningNode.start(root)) {
-      String to = root.resolve("backups/full").toString();
-      admin(
-          root,
-          0,
-          "backup",
-          "--config",
-          config(root),
-          "--to",
-          to,
-          "--recipient",
-          keys.getPublic().toString());
+    String settings =
+        "data: '%s'\nbackup: {folder: '%s', every-seconds: 1, recipients: [%s]}\n"
+            .formatted(
+                root.resolve("data"),
+                Files.createDirectory(root.resolve("continuous")),
+                keys.getPublic());
+    String config = Files.writeString(root.resolve("n1.yaml"), settings).toString();
+    try (RunningNode node = RunningNode.start(root, Surroundings.NONE, "--config", config)) {
+      admin(root, 0, "keys", "--config", config, "--rotate", "--end-old");
+      node.createEvent("night", new GeneratedVenue(1, 10, 0, 0, 0));
+      admin(root, 0, "backup", "--config", config, "--to", root.resolve("backups/full").toString());
     }
   }
 
@@ -73,6 +74,31 @@ class PrivateBackupTest {
   void shouldDrillInTheUsersOwnFolder() throws Exception {
     assertThat(read(0, "drill", "--sealing-keys", ownKeys())).contains("is intact: signatures,");
     assertThat(folder.resolve(".cache/seatkeeper")).isEmptyDirectory();
+  }
+
+  @Test
+  void shouldVerifyAContinuousBackupWithOnlyTheKeyThatReplacedTheFirst() throws Exception {
+    Path newest =
+        Files.writeString(
+            folder.resolve("newest.keys"), Files.readAllLines(Path.of(ownKeys())).getLast());
+    String from = root.resolve("continuous").toString();
+    String identity = root.resolve("identity").toString();
+
+    assertThat(
+            admin(
+                folder,
+                0,
+                "drill",
+                "--from",
+                from,
+                "--identity",
+                identity,
+                "--sealing-keys",
+                newest.toString()))
+        .contains(
+            "is signed by an unknown sealing key, and is not used",
+            "Events: 1.",
+            "is intact: signatures,");
   }
 
   private static String ownKeys() {

@@ -43,6 +43,8 @@ class MovedMomentTest {
     Map<Long, List<String>> soldUntil = new TreeMap<>();
     try (MovingNode node = new MovingNode(directory.resolve("n1"))) {
       TestServer server = node.server();
+      // A backup from before the first entry of that log lacks it, and does not restore.
+      server.awaitPersonalData();
       server.server().startBackup(new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS), "n1");
       server.createEvent("opera");
       List<String> sold = new ArrayList<>();
