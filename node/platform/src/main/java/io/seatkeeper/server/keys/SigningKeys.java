@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +23,9 @@ public final class SigningKeys {
 
   /** A workspace that is created with a value of this length never signs with it. */
   public static final int SALT_BYTES = 16;
+
+  /** Much longer than a new version takes to reach every node. */
+  private static final Duration PROPAGATION = Duration.ofMinutes(10);
 
   private final Bytes salt;
   private final LongSupplier nowMillis;
@@ -94,8 +96,7 @@ public final class SigningKeys {
 
   private static List<Version> resolve(
       Bytes salt, List<StoredSigningKey> stored, SealingKeys sealing) {
-    Set<String> ended =
-        stored.stream().flatMap(key -> key.ends().stream()).collect(Collectors.toSet());
+    Set<String> ended = StoredSigningKey.endedIds(stored);
     List<Version> newestFirst = new ArrayList<>();
     long until = Long.MAX_VALUE;
     for (StoredSigningKey key : stored.reversed()) {
@@ -110,7 +111,7 @@ public final class SigningKeys {
               until,
               key.active(),
               ended.contains(key.id())));
-      until = key.active() ? key.fromMillis() : until;
+      until = key.active() && !ended.contains(key.id()) ? key.fromMillis() : until;
     }
     if (salt.length() != SALT_BYTES) {
       newestFirst.add(new Version(ORIGINAL, salt, "", 0, until, true, ended.contains(ORIGINAL)));
@@ -139,6 +140,19 @@ public final class SigningKeys {
   /** The oldest version that can sign, for secrets that a rotation must not change. */
   public Version lasting() {
     return firstThatSigns(versions.stream());
+  }
+
+  /**
+   * The same for the secrets of one event. Every backup has the {@link #ORIGINAL}, so it is left to
+   * the events that may have used it already.
+   */
+  public Version lastingFor(long eventCreatedMillis) {
+    return firstThatSigns(
+        versions.stream()
+            .filter(
+                version ->
+                    !version.id.equals(ORIGINAL)
+                        || version.untilMillis >= eventCreatedMillis - PROPAGATION.toMillis()));
   }
 
   /** Returns the first of some versions that can sign, or throws a temporary error. */

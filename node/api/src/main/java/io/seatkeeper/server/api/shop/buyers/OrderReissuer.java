@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.buyers;
 
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
@@ -9,7 +10,6 @@ import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.OrderLinks;
 import io.seatkeeper.server.auth.CurrentApiKey;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -26,30 +26,68 @@ public final class OrderReissuer {
   private final OrderLinks links;
   private final PersonalDataStore personalData;
   private final NotificationService notifications;
+  private final Recipients recipients;
 
-  public OrderReissuer(
+  /** The people to whom an order's tickets were transferred. */
+  @FunctionalInterface
+  public interface Recipients {
+    void resendTickets(LoadedOrder order) throws InterruptedException;
+  }
+
+  OrderReissuer(
       OrderService orders,
       PersonalDataStore personalData,
       NotificationService notifications,
+      Recipients recipients,
       TimeSource time) {
     this.orders = orders;
     this.links = new OrderLinks(orders, personalData, time);
     this.personalData = personalData;
     this.notifications = notifications;
+    this.recipients = recipients;
   }
 
   /**
-   * Reissues an order, and emails its buyer if that has had tickets or payment instructions. A
-   * repeated call with the same snapshot of the order reissues it only once.
+   * Reissues an order if its signing key has ended, and emails everybody who has had its tickets or
+   * payment instructions. A repeated call with the same snapshot of the order reissues it only
+   * once.
+   */
+  void replaceEndedKey(LoadedOrder order) throws InterruptedException {
+    if (order.keys().hasEndedKey(order.order())) {
+      links.replaceKeys(order, queueEmails(order));
+    }
+  }
+
+  /**
+   * Reissues an order at the request of staff, and emails its buyer.
    *
-   * @return the order with its new link
    * @throws ProblemException before feature version 31
    */
-  public LoadedOrder reissue(LoadedOrder order) throws InterruptedException {
-    CommandVersionGuard.requireFeature(order.event().shard(), VersionedFeature.ORDER_REISSUES);
+  void reissue(LoadedOrder found) throws InterruptedException {
+    CommandVersionGuard.requireFeature(found.event().shard(), VersionedFeature.ORDER_REISSUES);
+    OrderView view = found.order();
+    personalData.catchUp(view.workspace());
+    LoadedOrder order =
+        complete(found, personalData.buyer(view.workspace(), view.group(), view.reference()));
+    var _ = links.advanceTo(order, queueEmails(order));
+  }
+
+  /**
+   * Queues the emails of an order's next generation, and returns its number. They come first,
+   * because they complete the reissue if this node fails.
+   */
+  private int queueEmails(LoadedOrder order) throws InterruptedException {
     int generation = order.order().link().generation() + 1;
+    resendTransferredTickets(order);
     notifications.queueReissue(order, generation);
-    return links.advanceTo(order, generation);
+    return generation;
+  }
+
+  /** Only an ended key affects them, and the order no longer shows that after any reissue. */
+  private void resendTransferredTickets(LoadedOrder order) throws InterruptedException {
+    if (order.keys().hasEndedKey(order.order())) {
+      recipients.resendTickets(order);
+    }
   }
 
   /** Completes a reissue that a buyer's record has begun. */
@@ -74,6 +112,9 @@ public final class OrderReissuer {
       beforeErasure(event.workspace(), before);
     }
     boolean reissues = needsReissue(order, before, buyer.mail());
+    if (reissues) {
+      resendTransferredTickets(order);
+    }
     int generation = order.order().link().generation() + (reissues ? 1 : 0);
     personalData.saveBuyer(
         event.workspace(),
