@@ -2,6 +2,7 @@ package io.seatkeeper.server.keys;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.replication.backupfile.BackupKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,6 +93,15 @@ public final class SealingKeys {
     }
   }
 
+  /**
+   * The keys that a data directory's node uses: none before feature version 31, and no mistyped
+   * one.
+   */
+  public static SealingKeys readIn(Path dataDirectory) throws IOException {
+    Path file = dataDirectory.resolve(FILE);
+    return Files.exists(file) ? parse(new String(Files.readAllBytes(file), UTF_8), _ -> {}) : NONE;
+  }
+
   /** Reads the text that {@link #format} returns. */
   public static SealingKeys parse(String text) {
     return parse(
@@ -137,6 +147,10 @@ public final class SealingKeys {
     Map<String, byte[]> all = new LinkedHashMap<>(byId);
     others.byId.forEach(all::putIfAbsent);
     return new SealingKeys(all);
+  }
+
+  public BackupKeys backupKeys() {
+    return BackupKeys.derivedFrom(byId);
   }
 
   /** Encrypts a secret with one of these keys. */
