@@ -73,11 +73,12 @@ class Buyer {
    * @param {string} method
    * @param {string} path
    * @param {object} [body]
+   * @param {Record<string, string>} [more] further headers
    * @returns {any} the response's JSON
    */
-  send(step, method, path, body) {
+  send(step, method, path, body, more) {
     /** @type {Record<string, string>} */
-    const headers = { Authorization: `Bearer ${KEY}` };
+    const headers = { Authorization: `Bearer ${KEY}`, ...more };
     if (body) {
       headers['Content-Type'] = 'application/json';
       headers['Idempotency-Key'] = crypto.randomUUID();
@@ -86,7 +87,7 @@ class Buyer {
     }
     const began = Date.now();
     for (let attempt = 1; ; attempt++) {
-      // The name replaces the URL, which has the order's key and would make a time series for each order.
+      // The name replaces the URL, which would make a time series for each order.
       const response = http.request(method, URL + path, body ? JSON.stringify(body) : null, { headers, tags: { name: step } });
       if (response.status === 200 || response.status === 201) {
         // The clock has only whole milliseconds.
@@ -103,12 +104,15 @@ class Buyer {
   }
 
   buy() {
-    const { order, key } = this.send('start', 'POST', `${EVENT}/purchases`, { bestAvailable: { count: SEATS } }).order;
+    const { order, key, link } = this.send('start', 'POST', `${EVENT}/purchases`, { bestAvailable: { count: SEATS } }).order;
     const path = `${EVENT}/orders/${order}`;
     const mail = MAIL.replace('*', order);
     const buyer = { name: 'Load Test', ...(mail ? { mail } : {}) };
     this.send('pay', 'POST', `${path}/payment`, { key, buyer, card: { number: '4242424242424242' } });
-    const { tickets } = this.send('tickets', 'GET', `${path}/tickets?key=${key}`);
+    // A cluster that still issues links with a query may have nodes that ignore the header.
+    const { tickets } = link.includes('?key=')
+      ? this.send('tickets', 'GET', `${path}/tickets?key=${key}`)
+      : this.send('tickets', 'GET', `${path}/tickets`, undefined, { 'Seatkeeper-Order-Key': key });
     if (tickets.length !== SEATS) {
       throw new Error(`tickets: order ${order} has ${tickets.length} instead of ${SEATS}`);
     }

@@ -30,7 +30,8 @@ function takeKey() {
   return new URLSearchParams(link.hash.slice(1)).get('key');
 }
 
-const key = location.pathname.startsWith('/o/') ? takeKey() : null;
+// During an upgrade the key stays in the query: the modules, or the next reload, may come from an older node.
+const key = location.pathname.startsWith('/o/') && document.querySelector('meta[name="key-header"]') ? takeKey() : null;
 
 /** Shows a draft. Unlike a query, a cookie stays out of access logs, and the live feed sends it too. */
 const PREVIEW_COOKIE = `seatkeeper-preview-${named('event')}=`;
@@ -39,8 +40,8 @@ const PREVIEW_COOKIE = `seatkeeper-preview-${named('event')}=`;
 function openPreview() {
   const [, token] = /^#preview=([\w.-]{1,60})$/.exec(location.hash) ?? [];
   if (token) {
-    for (const folder of ['/e/', '/v1/events/']) {
-      document.cookie = `${PREVIEW_COOKIE}${token}; Path=${folder}${named('event')}; SameSite=Lax${location.protocol === 'https:' ? '; Secure' : ''}`;
+    for (const folder of [`/e/${named('event')}`, `/v1/events/${named('event')}`, '/v1/pictures']) {
+      document.cookie = `${PREVIEW_COOKIE}${token}; Path=${folder}; SameSite=Lax${location.protocol === 'https:' ? '; Secure' : ''}`;
     }
     history.replaceState(null, '', location.pathname + location.search);
     location.reload();

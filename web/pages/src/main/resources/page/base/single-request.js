@@ -10,8 +10,8 @@ import { withKey } from './link-key.js';
  * @returns {Promise<{answer: any, code: string}>} `code` is empty on success, and `UNREACHABLE` if the outcome is unknown
  */
 export async function request(method, path, body, key = '') {
-  const sent = body ? { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) } : withKey(key);
-  const response = await fetch(path, { method, ...sent }).catch(() => null);
+  const [address, sent] = body ? [path, { headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) }] : withKey(path, key);
+  const response = await fetch(address, { method, ...sent }).catch(() => null);
   const answer = await response?.json().catch(() => null);
   if (response?.ok) {
     return { answer, code: '' };

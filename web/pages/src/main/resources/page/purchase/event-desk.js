@@ -92,7 +92,8 @@ export class EventDesk {
    * @param {string} part below the order's path
    */
   readOrder(name, part = '', tries = 1) {
-    return this.read(pathOf(name) + part, tries, withKey(name.key));
+    const [path, options] = withKey(pathOf(name) + part, name.key);
+    return this.read(path, tries, options);
   }
 
   /**

@@ -69,8 +69,8 @@ export class Desk {
    * @returns {Promise<any>} the answer's document; null where it has none
    */
   async ask(method, path, key, body, idempotencyKey = randomKey(), orderKey = '') {
-    /** @type {Record<string, string>} */
-    const headers = { authorization: `Bearer ${key}`, ...withKey(orderKey).headers };
+    const [address, { headers }] = withKey(this.node + path, orderKey);
+    headers.authorization = `Bearer ${key}`;
     if (body !== undefined) {
       headers['content-type'] = 'application/json';
       headers['idempotency-key'] = idempotencyKey;
@@ -78,7 +78,7 @@ export class Desk {
     let unknown = false;
     try {
       for (let attempt = 1; ; attempt++) {
-        const failure = await this.once(method, this.node + path, headers, body);
+        const failure = await this.once(method, address, headers, body);
         if (failure.answer !== undefined) {
           return failure.answer;
         }

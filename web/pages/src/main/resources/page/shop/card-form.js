@@ -86,8 +86,8 @@ export class CardForm {
     this.shown = shown;
     this.elements = null;
     this.methods = methods.length > 0 ? methods : undefined;
-    // The provider must not get the order's key.
-    this.orderPage = `${link.split(/[?#]/)[0]}?${new URLSearchParams({ return: returnToken })}`;
+    // The provider must not get the order's key. There is no token while an older node, which needs the key, may serve the return.
+    this.orderPage = returnToken ? `${link.split(/[?#]/)[0]}?${new URLSearchParams({ return: returnToken })}` : link;
     this.page.querySelector(':scope > [slot="card"]')?.remove();
     const stripe = await this.load();
     if (this.shown !== shown) {

@@ -116,7 +116,7 @@ export class OrderPage extends LitElement {
 
   /** Asks how the order stands; again as long as it may change, or there was no answer. */
   async look() {
-    const asked = this.resultOnly ? fetch(`${this.path}/result`, withKey(this.returnToken)) : fetchForOffline(this.path, pageKey());
+    const asked = this.resultOnly ? fetch(...withKey(`${this.path}/result`, this.returnToken)) : fetchForOffline(this.path, pageKey());
     const response = await asked.catch(() => null);
     const document = await response?.json().catch(() => null);
     let again = 0;
@@ -149,7 +149,7 @@ export class OrderPage extends LitElement {
   }
 
   async learnAddress() {
-    const response = await fetch(`${this.path}/buyer`, withKey(pageKey())).catch(() => null);
+    const response = await fetch(...withKey(`${this.path}/buyer`, pageKey())).catch(() => null);
     this.address = (await response?.json().catch(() => null))?.mail;
   }
 

@@ -79,7 +79,7 @@ export class PayInstructions extends LitElement {
   async look() {
     const path = `/v1/events/${encodeURIComponent(this.event)}/orders/${encodeURIComponent(this.order)}/payment`;
     for (let tries = 0; this.isConnected && !this.known; tries++) {
-      const response = await fetch(path, withKey(pageKey())).catch(() => null);
+      const response = await fetch(...withKey(path, pageKey())).catch(() => null);
       if (response?.ok) {
         this.known = await response.json().catch(() => null);
       } else if (response && response.status < 500 && response.status !== 429) {

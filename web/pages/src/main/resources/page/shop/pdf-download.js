@@ -17,7 +17,7 @@ export const downloadWith = (key) => async (/** @type {MouseEvent} */ click) => 
   }
   click.preventDefault();
   const { href } = /** @type {HTMLAnchorElement} */ (click.currentTarget);
-  const response = await fetch(href, withKey(key)).catch(() => null);
+  const response = await fetch(...withKey(href, key)).catch(() => null);
   const pdf = response?.ok ? await response.blob().catch(() => null) : null;
   if (!pdf) {
     window.alert(text('downloadFailed'));

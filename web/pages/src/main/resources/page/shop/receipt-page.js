@@ -67,7 +67,7 @@ export class ReceiptPage extends LitElement {
   /** Asks for the receipts; again while the money is still to come, or there was no answer. */
   async look() {
     clearTimeout(this.next);
-    const response = await fetch(this.path, withKey(this.key)).catch(() => null);
+    const response = await fetch(...withKey(this.path, this.key)).catch(() => null);
     const found = await response?.json().catch(() => null);
     let again = 0;
     if (response?.ok && found) {

@@ -1,6 +1,6 @@
 // @ts-check
 import { fetchEarly } from './early-answers.js';
-import { withKey } from './link-key.js';
+import { withKey, withKeyInQuery } from './link-key.js';
 
 /** Where tickets are kept for when there is no network; `ticket-worker.js` looks there. */
 const KEPT = 'seatkeeper-tickets';
@@ -22,11 +22,8 @@ const copies = new Map();
  * @param {string} [key] the copy is stored under it, so that only the same link shows it
  */
 export function fetchForOffline(address, key = '') {
-  const response = fetchEarly(address, withKey(key));
-  const stored = new URL(address, location.href);
-  if (key) {
-    stored.searchParams.append('key', key);
-  }
+  const response = fetchEarly(...withKey(address, key));
+  const stored = new URL(withKeyInQuery(address, key), location.href);
   copies.set(stored.href, response.then((it) => (it.ok ? it.clone() : null), () => null));
   return response;
 }
@@ -83,5 +80,5 @@ function fetchAgain(stored) {
   const address = new URL(stored);
   const key = address.searchParams.get('key');
   address.searchParams.delete('key');
-  return key ? fetch(address, withKey(key)) : fetch(stored, { cache: 'force-cache' });
+  return key ? fetch(...withKey(address.href, key)) : fetch(stored, { cache: 'force-cache' });
 }

@@ -56,7 +56,7 @@ export class TicketResale extends LitElement {
    * @param {object | null} body null to take it back
    */
   async change(what, body) {
-    const [, , event, order, ticket] = (this.ticket?.link ?? '').split(/[/#]/);
+    const [, , event, order, ticket] = (this.ticket?.link ?? '').split(/[/?#]/);
     const path = `/v1/events/${event}/orders/${order}/tickets/${ticket}/${what}`;
     const key = pageKey();
     this.busy = true;

@@ -45,7 +45,8 @@ export class PurchaseWatcher {
     let response = null;
     for (let check = 0; check < MAX_CHECKS; check++) {
       await pause(waitMillis(FIRST_BACKOFF + check, retryAfterMillis(response)), this.wakeUp.signal);
-      response = await fetch(path, { credentials: 'omit', ...withKey(name.key) }).catch(() => null);
+      const [address, options] = withKey(path, name.key);
+      response = await fetch(address, { credentials: 'omit', ...options }).catch(() => null);
       /** @type {Order | null} */
       const order = response?.ok ? await response.json().catch(() => null) : null;
       if (order && isPaid(order)) {

@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,12 @@ class ClusterMonitoringTest {
       try (ApiClient operator = new ApiClient(found(NODES, cluster), key.group())) {
         assertThat(operator.get("/v1/cluster/alerts"))
             .contains(found(ALERTMANAGER, cluster).toString(), "\"reachable\":true");
+        operator.post("/v1/real-workspace", "{'endTrial':true}");
+        long liveSeconds = Instant.now().getEpochSecond() + 1;
+        Until.holds(
+            "n1 is scraped after going live",
+            PATIENCE,
+            () -> finds(prometheus, "timestamp(up) > " + liveSeconds + " and up == 1"));
       }
 
       cluster.press('q');
@@ -141,12 +148,12 @@ class ClusterMonitoringTest {
   }
 
   private static boolean isUp(URI prometheus, String node) {
+    return finds(prometheus, "up{cluster=\"local\", instance=\"" + node + "\"} == 1");
+  }
+
+  private static boolean finds(URI prometheus, String query) {
     JsonArray result =
-        new JsonObject(
-                WatchProgram.get(
-                    prometheus,
-                    "/api/v1/query",
-                    Map.of("query", "up{cluster=\"local\", instance=\"" + node + "\"} == 1")))
+        new JsonObject(WatchProgram.get(prometheus, "/api/v1/query", Map.of("query", query)))
             .getJsonObject("data")
             .getJsonArray("result");
     return !result.isEmpty();

@@ -1,6 +1,8 @@
 package io.seatkeeper.systemtests;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.seatkeeper.server.cli.NodeProcess.Surroundings;
 import io.seatkeeper.systemtests.RunningCluster.Place;
@@ -8,7 +10,9 @@ import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
@@ -125,6 +129,54 @@ class OwnCertificateTest {
         assertThat(plain.headers().firstValue("location"))
             .contains("https://" + NAME + ":" + authority.httpsPort + "/metrics");
       }
+    }
+  }
+
+  @Test
+  void shouldRejectSecretKeysFromTheNetworkOnThePlainPortOnceItHasOne() throws Exception {
+    InetAddress outside = networkAddress();
+    try (Pebble authority = new Pebble(folder.resolve("pebble"), Duration.ofDays(90));
+        RunningNode node = start(authority, "")) {
+      authority.name(NAME, "127.0.0.1");
+      String key = node.secretKey();
+      assertThat(listEvents(node, key, outside)).startsWith("HTTP/1.1 200");
+
+      want(node.url(), key, NAME);
+
+      Until.holds(
+          "the key is rejected",
+          PATIENCE,
+          () -> listEvents(node, key, outside).contains("HTTPS_REQUIRED"));
+      assertThat(listEvents(node, key, outside))
+          .startsWith("HTTP/1.1 403")
+          .contains("https://" + NAME + ":" + authority.httpsPort);
+      assertThat(listEvents(node, key, InetAddress.getLoopbackAddress()))
+          .startsWith("HTTP/1.1 200");
+    }
+  }
+
+  /** An address of this machine that the node does not take for loopback. */
+  private static InetAddress networkAddress() throws IOException {
+    Optional<InetAddress> found =
+        NetworkInterface.networkInterfaces()
+            .flatMap(NetworkInterface::inetAddresses)
+            .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+            .findFirst();
+    assumeTrue(found.isPresent(), "this machine has only loopback addresses");
+    return found.orElseThrow();
+  }
+
+  /** The connection goes to loopback, whichever address it comes from. */
+  private static String listEvents(RunningNode node, String key, InetAddress from) {
+    String request =
+        "GET /v1/events HTTP/1.1\r\nhost: %s\r\nauthorization: Bearer %s\r\nconnection: close\r\n\r\n"
+            .formatted(NAME, key);
+    try (Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), node.url().getPort(), from, 0)) {
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

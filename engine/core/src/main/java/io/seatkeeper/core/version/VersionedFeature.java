@@ -171,6 +171,9 @@ public enum VersionedFeature {
   /** An order's link and ticket codes can be withdrawn and reissued. */
   ORDER_REISSUES(31),
 
+  /** Keys travel in links' fragments and in a header, neither of which older nodes read. */
+  FRAGMENT_KEYS(31),
+
   /** An order's personal data is reviewed before it expires, and includes the order's metadata. */
   RETENTION_REVIEW(31);
 

@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.shows.DraftPosters;
 import io.seatkeeper.server.api.inventory.shows.EventListingCache;
 import io.seatkeeper.server.api.inventory.texts.CustomTextStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
@@ -130,6 +131,10 @@ public final class Api implements AutoCloseable {
   /** The venue's appearance on buyers' pages. Does not block. */
   public PageTheme pageTheme() {
     return features.pageTheme();
+  }
+
+  public DraftPosters draftPosters() {
+    return features.draftPosters();
   }
 
   public EventListingCache listings() {

@@ -23,6 +23,7 @@ import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
 import io.seatkeeper.server.api.inventory.prices.PricesFeature;
 import io.seatkeeper.server.api.inventory.salesrules.SalesRulesFeature;
 import io.seatkeeper.server.api.inventory.seats.SeatsFeature;
+import io.seatkeeper.server.api.inventory.shows.DraftPosters;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.shows.EventListingCache;
 import io.seatkeeper.server.api.inventory.texts.CustomTextStore;
@@ -345,6 +346,10 @@ final class FeatureGraph {
 
   PageTheme pageTheme() {
     return appearance.pageTheme();
+  }
+
+  DraftPosters draftPosters() {
+    return details.draftPosters();
   }
 
   EventListingCache listings() {

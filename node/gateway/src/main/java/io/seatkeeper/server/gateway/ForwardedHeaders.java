@@ -4,7 +4,6 @@ import io.seatkeeper.server.exchange.ClientConnection;
 import io.seatkeeper.server.exchange.ResponseWriter;
 import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.exchange.TrustedProxies;
-import io.seatkeeper.server.listener.HttpsPolicy;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpServerRequest;
@@ -36,7 +35,7 @@ final class ForwardedHeaders {
           TrustedProxies.CLIENT_PORT,
           "x-forwarded-proto",
           ResponseWriter.LEADER.toString(),
-          HttpsPolicy.HSTS.toString(),
+          ResponseWriter.HSTS.toString(),
           "content-length");
 
   private ForwardedHeaders() {}

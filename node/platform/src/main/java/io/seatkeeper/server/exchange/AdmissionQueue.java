@@ -4,12 +4,14 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpStatusClass;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -238,9 +240,10 @@ public final class AdmissionQueue {
     onRejected.accept(
         request.uri().equals(HOLD_TOKENS) ? HOLD_TOKENS : "/v1/events/{event}" + PURCHASES,
         nowNanos - caller.sinceNanos);
-    var _ =
-        context.writeAndFlush(
-            writer.overloadResponse(request, admission.recordQueueRejection(nowNanos)));
+    FullHttpResponse response =
+        writer.overloadResponse(request, admission.recordQueueRejection(nowNanos));
+    ResponseWriter.putHsts(request, context.pipeline().get(SslHandler.class) != null, response);
+    var _ = context.writeAndFlush(response);
   }
 
   /** Buffers one connection's input while it waits. */

@@ -7,6 +7,7 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** This node's origin as clients see it. */
 public final class OwnOrigin {
@@ -16,7 +17,10 @@ public final class OwnOrigin {
 
   /** Whether the client has addressed its own machine. */
   public static boolean isLocalhost(HttpServerRequest request) {
-    HostAndPort authority = request.authority();
+    return isLocalhost(request.authority());
+  }
+
+  static boolean isLocalhost(@Nullable HostAndPort authority) {
     String host = authority == null ? "" : authority.host().toLowerCase(Locale.ROOT);
     return LOCALHOST.contains(host) || host.endsWith(".localhost");
   }

@@ -23,6 +23,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.impl.headers.Http1xHeaders;
+import io.vertx.core.net.HostAndPort;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -46,6 +47,11 @@ public final class ResponseWriter {
       HttpHeaders.createOptimized("seatkeeper-token, retry-after, etag, x-request-id");
   private static final String VARY = "vary";
   private static final String CACHE_CONTROL = "cache-control";
+  public static final CharSequence HSTS = HttpHeaders.createOptimized("strict-transport-security");
+
+  /** Without subdomains, which may be other services of the owner. */
+  private static final CharSequence ONE_YEAR = HttpHeaders.createOptimized("max-age=31536000");
+
   private static final String ALLOW_ORIGIN = "access-control-allow-origin";
   private static final String ACCEPTED =
       "authorization, content-type, idempotency-key, if-none-match, last-event-id,"
@@ -194,6 +200,28 @@ public final class ResponseWriter {
         Unpooled.wrappedBuffer(body),
         headers,
         EmptyHttpHeaders.INSTANCE);
+  }
+
+  /** Tells a browser that has used HTTPS to stay on it (ADR 0082). */
+  public static void putHsts(HttpServerRequest request) {
+    if (needsHsts(SessionCookie.isHttps(request), request.authority())) {
+      request.response().putHeader(HSTS, ONE_YEAR);
+    }
+  }
+
+  /** The same for a request that Vert.x has not received. */
+  static void putHsts(HttpRequest request, boolean encrypted, FullHttpResponse response) {
+    String host = request.headers().get(HttpHeaders.HOST);
+    if (needsHsts(
+        SessionCookie.isHttps(request.headers()::get, encrypted),
+        host == null ? null : HostAndPort.parseAuthority(host, -1))) {
+      response.headers().set(HSTS, ONE_YEAR);
+    }
+  }
+
+  /** HSTS covers all ports of a host, so it would break every other server on localhost. */
+  private static boolean needsHsts(boolean https, @Nullable HostAndPort authority) {
+    return https && authority != null && !OwnOrigin.isLocalhost(authority);
   }
 
   private static String overloadBody(int seconds) {

@@ -8,6 +8,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +49,13 @@ public final class SessionCookie {
 
   /** Whether the client's own connection uses TLS, according to any proxies in between. */
   public static boolean isHttps(HttpServerRequest request) {
+    return isHttps(request::getHeader, request.isSSL());
+  }
+
+  static boolean isHttps(Function<CharSequence, @Nullable String> headers, boolean encrypted) {
     // A gateway's own connection is encrypted whatever the browser's is: what it says counts.
-    String forwarded = request.getHeader(FORWARDED_PROTOCOL);
-    return forwarded == null ? request.isSSL() : "https".equalsIgnoreCase(forwarded);
+    String forwarded = headers.apply(FORWARDED_PROTOCOL);
+    return forwarded == null ? encrypted : "https".equalsIgnoreCase(forwarded);
   }
 
   /** Returns the cookie's value; null if the request has none. */

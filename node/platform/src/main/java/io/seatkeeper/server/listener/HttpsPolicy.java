@@ -35,11 +35,6 @@ public record HttpsPolicy(
     Predicate<String> isOperatorKey,
     ResponseWriter writer)
     implements RequestListener {
-  public static final CharSequence HSTS = HttpHeaders.createOptimized("strict-transport-security");
-
-  /** Without subdomains, which may be other services of the owner. */
-  private static final CharSequence ONE_YEAR = HttpHeaders.createOptimized("max-age=31536000");
-
   private static final String BOX_OFFICE = "/admin";
 
   /** The paths at which a session counts. Browsers send its cookie with every page and file. */
@@ -49,10 +44,7 @@ public record HttpsPolicy(
   public Handler<HttpServerRequest> handlerFor(EventLoopMailbox loop) {
     Handler<HttpServerRequest> handler = next.handlerFor(loop);
     return request -> {
-      // HSTS covers all ports of a host, so it would break every other server on localhost.
-      if (SessionCookie.isHttps(request) && !OwnOrigin.isLocalhost(request)) {
-        request.response().putHeader(HSTS, ONE_YEAR);
-      }
+      ResponseWriter.putHsts(request);
       String origin = request.isSSL() ? null : requiredOrigin(request);
       if (origin == null) {
         handler.handle(request);
@@ -124,6 +116,7 @@ public record HttpsPolicy(
 
   @Override
   public void rejectMalformed(HttpServerRequest request) {
+    ResponseWriter.putHsts(request);
     next.rejectMalformed(request);
   }
 }

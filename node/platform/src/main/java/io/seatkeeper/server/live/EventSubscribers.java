@@ -19,6 +19,9 @@ final class EventSubscribers {
   /** The event's venue as of its last map or message. */
   private volatile Venue venue;
 
+  private final AtomicBoolean draft = new AtomicBoolean(true);
+  private final AtomicBoolean takenBack = new AtomicBoolean();
+
   /** Changed only within the feed's atomic update of this event's map entry. */
   private int watcherCount;
 
@@ -100,6 +103,25 @@ final class EventSubscribers {
     }
     if (group.watchers.isEmpty()) {
       groups.remove(group);
+    }
+  }
+
+  /** Called under the shard's lock, so that no older state replaces a newer one. */
+  void setDraft(boolean isDraft) {
+    if (!draft.getAndSet(isDraft) && isDraft) {
+      takenBack.set(true);
+    }
+  }
+
+  /**
+   * Ends all streams if the event has become a draft, so that each watcher is authorised again.
+   * Unlike a broadcast, this is never dropped for a busy event loop.
+   */
+  void endIfTakenBack() {
+    if (takenBack.getAndSet(false)) {
+      for (Group group : groups) {
+        group.context.runOnContext(_ -> group.forEachWatcher(LiveFeedWatcher::end));
+      }
     }
   }
 

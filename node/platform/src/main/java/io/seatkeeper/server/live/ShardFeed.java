@@ -137,6 +137,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
         channels.compute(fresh.event(), (_, known) -> (known == null ? fresh : known).retain());
     // Changes between the read above and the subscription were missed.
     refreshEvent(eventSubscribers, eventSubscribers == fresh);
+    eventSubscribers.endIfTakenBack();
     return eventSubscribers;
   }
 
@@ -168,6 +169,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
               if (event == null) {
                 return null;
               }
+              eventSubscribers.setDraft(event.sale().isUnannounced());
               if (venue) {
                 eventSubscribers.setVenue(event.venue());
               }
@@ -252,6 +254,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
 
   private void resynchronise(EventSubscribers eventSubscribers) {
     refreshEvent(eventSubscribers, true);
+    eventSubscribers.endIfTakenBack();
     eventSubscribers.broadcast(LiveFeedWatcher::onMessagesLost);
   }
 
@@ -292,6 +295,7 @@ final class ShardFeed implements ChangeListener, AutoCloseable {
               refreshAnnouncements(eventSubscribers);
               List<Buffer> notices = eventSubscribers.announcements().messagesAfter(changes);
               eventSubscribers.broadcast(watcher -> watcher.announce(notices));
+              eventSubscribers.endIfTakenBack();
             }
             if (changes.getLast() instanceof EventChanged left
                 && left.fact() == EventFact.MOVED_AWAY) {

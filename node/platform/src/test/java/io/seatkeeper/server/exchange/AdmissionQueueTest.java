@@ -246,6 +246,20 @@ class AdmissionQueueTest {
     assertThat(stays.answer()).isEqualTo("503 later");
   }
 
+  @Test
+  void shouldSendHstsWithItsRejections() throws IOException {
+    takeAllPlaces();
+    Caller caller = caller();
+
+    String request =
+        BEGIN + " HTTP/1.1\r\nhost: here\r\nx-forwarded-proto: https\r\ncontent-length: 0\r\n\r\n";
+    caller.socket.getOutputStream().write(request.getBytes(US_ASCII));
+
+    assertThat(caller.answers.lines().takeWhile(line -> !line.isEmpty()))
+        .contains(
+            "HTTP/1.1 503 Service Unavailable", "strict-transport-security: max-age=31536000");
+  }
+
   private List<Caller> beginning(int people) throws IOException {
     List<Caller> begin = new ArrayList<>();
     for (int number = 0; number < people; number++) {

@@ -4,6 +4,7 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
+import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.cell.Cells;
@@ -136,7 +137,7 @@ record CellRouter(
           new MergedRequests(cells, port, time)
               .serveInAll(exchange, route, merged, received(exchange, route));
       case CellRouting.Home home -> {
-        List<String> events = home.events().apply(exchange);
+        List<String> events = routingEvents(exchange, home);
         events.forEach(homes::requireNotPaused);
         Integer cached = events.size() == 1 ? homes.findCached(events.getFirst()) : null;
         boolean forwarded = port.hasReceived(exchange.request());
@@ -148,6 +149,15 @@ record CellRouter(
         }
       }
     }
+  }
+
+  /**
+   * A public key's request follows its first event: an error about another could reveal a draft.
+   */
+  private static List<String> routingEvents(Exchange exchange, CellRouting.Home home) {
+    List<String> events = home.events().apply(exchange);
+    Credential caller = exchange.credentialOrNull();
+    return events.size() < 2 || (caller != null && caller.secret()) ? events : events.subList(0, 1);
   }
 
   private void serveIn(int number, Exchange exchange, Route route) {

@@ -107,7 +107,7 @@ final class HttpStack implements AutoCloseable {
     routes.addAll(new LiveEndpoints(cache, feed, liveThreads, time).routes());
     PreviewTokens previews = new PreviewTokens(context.keyring(), time);
     routes.add(new PreviewLinkEndpoint(api.events(), previews).route());
-    DraftGuard drafts = new DraftGuard(api.events(), keys, previews, time);
+    DraftGuard drafts = new DraftGuard(api.events(), api.draftPosters(), keys, previews, time);
     node.router().subscribe(_ -> metricRegistry.eventRates());
     node.router().subscribe(_ -> metricRegistry.doubleSaleDetector());
     routes.addAll(
@@ -141,6 +141,8 @@ final class HttpStack implements AutoCloseable {
             api.texts().pageTexts(),
             context.pageSale(),
             context.mail()::isEnabled,
+            // Sealed secrets come with the same feature version, and this copy does not block.
+            () -> context.keyring().stored().seals(),
             api::pageTheme);
     CellRouter router =
         new CellRouter(context.cells(), context.homes(), api.replicator(), cellPort, time);

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.warmup;
 
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.warmup.ScratchConnection.Response;
@@ -99,8 +100,8 @@ final class ScratchBuyer {
     }
     boolean paid = client.write("POST", path + "/payment", body).isOk();
     if (paid && oneIn(5)) {
-      client.get(path + "?key=" + key);
-      client.get(path + "/tickets?key=" + key);
+      client.get(path, Exchange.LINK_KEY_HEADER, key);
+      client.get(path + "/tickets", Exchange.LINK_KEY_HEADER, key);
     }
     return paid;
   }

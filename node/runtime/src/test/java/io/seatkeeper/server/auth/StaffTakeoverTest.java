@@ -111,6 +111,22 @@ class StaffTakeoverTest {
         .containsOnly("real");
   }
 
+  @Test
+  void shouldEndThePasswordAndTheSessionsWithTheSecondFactor() {
+    enableTotp(beginTotp());
+    server.advance(Duration.ofMinutes(1));
+
+    Response reset =
+        succeeded(
+            server.post("/v1/staff/" + iris.id() + "/invitations", "{\"resetSecondFactor\":true}"));
+
+    assertThat(iris.logIn(TestStaff.PASSWORD, null).status()).isEqualTo(401);
+    assertThat(status(session)).isEqualTo(401);
+    TestStaff again =
+        new TestStaff(server, iris.id(), iris.mail(), TestStaff.tokenIn(reset.body()));
+    assertThat(status(again.join())).isEqualTo(200);
+  }
+
   private String beginTotp() {
     Response begun =
         post(

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.http;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -140,6 +141,17 @@ final class HttpsPortTest {
         .isThrownBy(() -> SeatkeeperServer.start(config(none)))
         .withMessageContaining("'http.tls': The certificate file")
         .withMessageContaining("does not exist");
+  }
+
+  @Test
+  void shouldSendHstsWithTheRejectionOfAMalformedRequest() throws Exception {
+    String request = "GET / HTTP/1.1\r\nhost: tickets.example\r\ncontent-length: many\r\n\r\n";
+    try (Socket socket = trusting().getSocketFactory().createSocket("localhost", port)) {
+      socket.getOutputStream().write(request.getBytes(US_ASCII));
+
+      assertThat(new String(socket.getInputStream().readAllBytes(), US_ASCII))
+          .contains(" 400 ", "strict-transport-security: max-age=");
+    }
   }
 
   private static ServerConfig config(TlsFiles shown) throws Exception {

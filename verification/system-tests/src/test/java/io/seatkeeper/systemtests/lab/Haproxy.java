@@ -28,11 +28,12 @@ public final class Haproxy implements AutoCloseable {
   private final Path log;
   private final Process process;
 
-  private Haproxy(Path log, List<URI> nodes, Map<String, String> settings) throws IOException {
+  private Haproxy(Path configuration, Path log, List<URI> nodes, Map<String, String> settings)
+      throws IOException {
     this.log = log;
     ProcessBuilder builder =
         new ProcessBuilder(
-                RequiredProgram.haproxy().path().toString(), "-db", "-f", CONFIGURATION.toString())
+                RequiredProgram.haproxy().path().toString(), "-db", "-f", configuration.toString())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile());
     Map<String, String> environment = builder.environment();
@@ -56,7 +57,15 @@ public final class Haproxy implements AutoCloseable {
    */
   public static Haproxy start(Path log, List<URI> nodes, Map<String, String> settings)
       throws IOException {
-    return new Haproxy(log, nodes, settings);
+    return new Haproxy(CONFIGURATION, log, nodes, settings);
+  }
+
+  /** Starts it with TLS, as the configuration's heading says; the file has chain and key. */
+  public static Haproxy startWithTls(Path log, List<URI> nodes, Path pem) throws IOException {
+    String bind = "bind \"${SEATKEEPER_LB_BIND-*:8080}\"";
+    String text = Files.readString(CONFIGURATION).replace(bind, bind + " ssl crt " + pem);
+    return new Haproxy(
+        Files.writeString(log.resolveSibling("tls.cfg"), text), log, nodes, Map.of());
   }
 
   /** Where clients reach it. */

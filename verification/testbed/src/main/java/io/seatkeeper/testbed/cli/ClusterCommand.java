@@ -18,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -111,20 +112,21 @@ public final class ClusterCommand implements Callable<Integer> {
           data == null
               ? cleanup.add(TemporaryFolder.create("seatkeeper-cluster-")).path()
               : data.toAbsolutePath();
+      @Nullable LocalMonitoring watch =
+          programs == null ? null : new LocalMonitoring(programs, folder.resolve("monitoring"));
       LocalCluster cluster =
           cleanup.add(
               LocalCluster.prepare(
                   new LocalCluster.Options(
                       nodes, shards, true, port, folder, Backoff.atLeast(restartAfter * 1000L)),
-                  ClusterProcessFactory.forNodes(nodes),
+                  ClusterProcessFactory.forNodes(
+                      nodes, watch == null ? _ -> Map.of() : watch::environmentOf),
                   System.out::println));
       if (build != null) {
         cluster.setBuild(ProgramClasspath.at(build));
       }
-      @Nullable LocalMonitoring watch = null;
-      if (programs != null) {
-        watch = cleanup.add(new LocalMonitoring(programs, folder.resolve("monitoring")));
-        cluster.showAlertsOf(watch.alertmanagerUrl());
+      if (watch != null) {
+        cluster.showAlertsOf(cleanup.add(watch).alertmanagerUrl());
       }
       System.out.println("Starting " + nodes + " nodes in " + folder + " ...");
       cluster.start();

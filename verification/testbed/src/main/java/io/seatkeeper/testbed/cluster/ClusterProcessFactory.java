@@ -6,9 +6,11 @@ import io.seatkeeper.server.cli.ProcessSupervisor;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,9 +34,15 @@ public interface ClusterProcessFactory {
    * garbage collector for the whole machine only adds context switches.
    */
   static ClusterProcessFactory forNodes(int nodes) {
+    return forNodes(nodes, _ -> Map.of());
+  }
+
+  /** {@link #forNodes(int)}, with further environment variables for each node. */
+  static ClusterProcessFactory forNodes(
+      int nodes, Function<LocalNode, Map<String, String>> variables) {
     int cores = Runtime.getRuntime().availableProcessors();
     if (nodes <= cores) {
-      return PROCESSES;
+      return processes(SHARED_MACHINE, variables);
     }
     // Without -Xms, the old generation can start too small for the class cache's objects.
     // The nodes inherit these variables, and the user's heap sizes there come first.
@@ -50,16 +58,27 @@ public interface ClusterProcessFactory {
             + ("Linux".equals(System.getProperty("os.name"))
                 ? " -XX:+UseTransparentHugePages"
                 : "");
-    return processes(new NodeProcess.Surroundings(List.of(), Map.of("JDK_JAVA_OPTIONS", options)));
+    return processes(
+        new NodeProcess.Surroundings(List.of(), Map.of("JDK_JAVA_OPTIONS", options)), variables);
   }
 
   static ClusterProcessFactory processes(NodeProcess.Surroundings surroundings) {
+    return processes(surroundings, _ -> Map.of());
+  }
+
+  private static ClusterProcessFactory processes(
+      NodeProcess.Surroundings surroundings, Function<LocalNode, Map<String, String>> variables) {
     return new ClusterProcessFactory() {
       @Override
       public ProcessSupervisor.Child serve(
           LocalNode node, ProgramClasspath build, List<String> options)
           throws IOException, InterruptedException {
-        return NodeProcess.start(node.log(), surroundings.running(build), options);
+        Map<String, String> environment = new HashMap<>(surroundings.environment());
+        environment.putAll(variables.apply(node));
+        NodeProcess.Surroundings own =
+            new NodeProcess.Surroundings(
+                surroundings.prefix(), environment, surroundings.classes());
+        return NodeProcess.start(node.log(), own.running(build), options);
       }
 
       @Override

@@ -6,6 +6,7 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.LocalNode;
 import io.seatkeeper.server.cli.NodeReadiness;
 import io.seatkeeper.server.cli.ProcessSupervisor;
+import io.seatkeeper.server.http.MetricsAddress;
 import io.seatkeeper.server.scheduling.Backoff;
 import java.io.IOException;
 import java.net.URI;
@@ -17,7 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -36,6 +39,7 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
   private final int prometheusPort = FreePort.preferring(USUAL_PROMETHEUS);
   private final int alertmanagerPort = FreePort.preferring(USUAL_ALERTMANAGER);
   private final List<ProcessSupervisor> supervisors = new ArrayList<>();
+  private final Map<LocalNode, String> metricsAddresses = new ConcurrentHashMap<>();
   private boolean closed;
 
   public record Programs(Path prometheus, Path alertmanager) {
@@ -74,6 +78,15 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
     this.folder = folder;
   }
 
+  /** Opens a node's metrics port, because its HTTP port needs a key after going live. */
+  public Map<String, String> environmentOf(LocalNode node) {
+    return Map.of(MetricsAddress.VARIABLE, metricsAddress(node));
+  }
+
+  private String metricsAddress(LocalNode node) {
+    return metricsAddresses.computeIfAbsent(node, _ -> HOST + ":" + FreePort.any());
+  }
+
   /**
    * Starts both programs, and waits until they respond.
    *
@@ -82,7 +95,8 @@ public final class LocalMonitoring implements ShutdownCleanup.Part {
   public void start(List<LocalNode> nodes, URI webhook) throws IOException, InterruptedException {
     Files.createDirectories(folder);
     MonitoringFiles files =
-        MonitoringFiles.write(folder, nodes, HOST + ":" + alertmanagerPort, webhook);
+        MonitoringFiles.write(
+            folder, nodes, this::metricsAddress, HOST + ":" + alertmanagerPort, webhook);
     supervise(
         "alertmanager",
         programs.alertmanager(),

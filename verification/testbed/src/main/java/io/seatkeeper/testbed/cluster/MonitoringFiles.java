@@ -10,6 +10,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The configuration files of Prometheus and Alertmanager: those in {@code deploy/monitoring}, plus
@@ -35,9 +36,15 @@ final class MonitoringFiles {
   /**
    * Writes the files.
    *
+   * @param metricsAddress a node's {@code host:port}
    * @param alertmanager {@code host:port}
    */
-  static MonitoringFiles write(Path folder, List<LocalNode> nodes, String alertmanager, URI webhook)
+  static MonitoringFiles write(
+      Path folder,
+      List<LocalNode> nodes,
+      Function<LocalNode, String> metricsAddress,
+      String alertmanager,
+      URI webhook)
       throws IOException {
     MonitoringFiles files = new MonitoringFiles(folder);
     for (String name : VERBATIM_FILES) {
@@ -46,7 +53,7 @@ final class MonitoringFiles {
     files.writeFile(RUNBOOKS, readResource(RUNBOOKS));
     files.writeFile(ALERTMANAGER, alertmanagerText(webhook));
     files.writeFile("alertmanagers.yml", "- targets: ['" + alertmanager + "']\n");
-    files.writeFile("targets.yml", scrapeTargets(nodes));
+    files.writeFile("targets.yml", scrapeTargets(nodes, metricsAddress));
     return files;
   }
 
@@ -71,13 +78,13 @@ final class MonitoringFiles {
     return text;
   }
 
-  private static String scrapeTargets(List<LocalNode> nodes) {
+  private static String scrapeTargets(
+      List<LocalNode> nodes, Function<LocalNode, String> metricsAddress) {
     StringBuilder text = new StringBuilder();
     for (LocalNode node : nodes) {
-      URI url = node.url();
       text.append(
-          "- targets: ['%s:%d']%n  labels: {cluster: local, instance: %s}%n"
-              .formatted(url.getHost(), url.getPort(), node.name()));
+          "- targets: ['%s']%n  labels: {cluster: local, instance: %s}%n"
+              .formatted(metricsAddress.apply(node), node.name()));
     }
     return text.toString();
   }

@@ -87,7 +87,8 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
                   step,
                   purchase);
           case TICKETS ->
-              ("GET " + order + "/tickets?key=" + purchase.orderKey + headers)
+              ("GET " + order + "/tickets" + headers)
+                  + ("seatkeeper-order-key: " + purchase.orderKey + "\r\n")
                   + ("seatkeeper-token: " + purchase.causalToken + "\r\n\r\n");
           case WEBHOOK, MAIL -> throw new IllegalArgumentException("not a request: " + step);
         };

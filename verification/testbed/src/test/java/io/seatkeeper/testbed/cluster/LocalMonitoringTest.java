@@ -53,9 +53,9 @@ class LocalMonitoringTest {
     assertThat(folder.resolve("targets.yml"))
         .hasContent(
             """
-            - targets: ['127.0.0.1:8081']
+            - targets: ['127.0.0.1:7301']
               labels: {cluster: local, instance: n1}
-            - targets: ['127.0.0.1:8082']
+            - targets: ['127.0.0.1:7302']
               labels: {cluster: local, instance: n2}
             """);
     assertThat(folder.resolve("alertmanagers.yml")).hasContent("- targets: ['127.0.0.1:9093']");
@@ -68,6 +68,7 @@ class LocalMonitoringTest {
     return MonitoringFiles.write(
         folder,
         List.of(new LocalNode("n1", folder, 8081, 1), new LocalNode("n2", folder, 8082, 2)),
+        node -> "127.0.0.1:" + (7300 + node.clusterPort()),
         "127.0.0.1:9093",
         URI.create("http://127.0.0.1:99/a?b='"));
   }

@@ -170,6 +170,10 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
     PageResponses.sendHtml(
         request,
         themed.securityPolicy(null).replace(NO_FRAMING, framing),
-        themed.html(texts, language, Map.of(), Map.of("content", content.html)));
+        themed.html(
+            texts,
+            language,
+            Map.of(),
+            Map.of("content", content.html, "key-header", pages.keyHeaderTag())));
   }
 }

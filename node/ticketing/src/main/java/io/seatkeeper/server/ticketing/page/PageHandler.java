@@ -24,6 +24,7 @@ import io.vertx.core.http.HttpServerResponse;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,6 +76,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   private final LiveReloadFiles liveReload = new LiveReloadFiles();
   private final Supplier<PageTheme> theme;
+  private final BooleanSupplier upgraded;
   private final PageTexts texts;
   private final PageSalePolicy policy;
   private final PageDocument eventDocument =
@@ -110,6 +112,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
    *     those that are listed
    * @param hasWaitingRoom whether an event has a waiting room; must not block
    * @param mails whether email is enabled
+   * @param upgraded whether every node reads an order's key from its header; must not block
    * @param theme the venue's current appearance; must not block
    */
   public PageHandler(
@@ -122,8 +125,10 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       PageTexts texts,
       PageSalePolicy policy,
       BooleanSupplier mails,
+      BooleanSupplier upgraded,
       Supplier<PageTheme> theme) {
     this.theme = theme;
+    this.upgraded = upgraded;
     this.origins = origins;
     this.audience = audience;
     this.lookup = lookup;
@@ -147,6 +152,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
   /** Loads a document for another handler, with this one's live reload. */
   public PageDocument document(String file) {
     return new PageDocument(liveReload, file);
+  }
+
+  /** Fills {@code @key-header@}, by which {@code link-key.js} knows how to send a key. */
+  public String keyHeaderTag() {
+    return upgraded.getAsBoolean() ? "<meta name=\"key-header\">" : "";
   }
 
   /** The event whose page or order a request reads; null for any other request. */
@@ -440,7 +450,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       Map<String, String> names,
       Map<String, String> markup,
       @Nullable CardForm cards) {
-    byte[] html = document.html(texts, VisitorLanguage.of(request), names, markup);
+    Map<String, String> all = new HashMap<>(markup);
+    all.put("key-header", keyHeaderTag());
+    byte[] html = document.html(texts, VisitorLanguage.of(request), names, all);
     PageResponses.sendHtml(request, document.securityPolicy(cards), html);
   }
 }

@@ -40,6 +40,7 @@ class LiveReloadFilesTest {
           new PageTexts(),
           new PageSalePolicy(Providers.builtIn(), false),
           () -> false,
+          () -> true,
           () -> PageTheme.NONE);
   @TempDir private Path folder;
   private int port;

@@ -39,6 +39,7 @@ final class ServedPage implements AutoCloseable {
             new PageTexts(),
             new PageSalePolicy(Providers.builtIn(), false),
             () -> false,
+            () -> true,
             () -> PageTheme.NONE);
     this.port =
         vertx

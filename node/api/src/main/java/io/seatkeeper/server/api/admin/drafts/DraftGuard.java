@@ -4,6 +4,9 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.shows.DraftPosters;
+import io.seatkeeper.server.api.inventory.shows.DraftPosters.Draft;
+import io.seatkeeper.server.api.inventory.shows.PictureEndpoints;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.Session;
@@ -20,6 +23,8 @@ import io.seatkeeper.server.route.RouteScope;
 import io.seatkeeper.server.route.RouteTrait;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -30,7 +35,11 @@ import org.jspecify.annotations.Nullable;
  * preview token (ADR 0082). Requests for announced events pass without leaving the event loop.
  */
 public record DraftGuard(
-    EventDirectory events, ApiKeyCache keys, PreviewTokens previews, TimeSource time) {
+    EventDirectory events,
+    DraftPosters posters,
+    ApiKeyCache keys,
+    PreviewTokens previews,
+    TimeSource time) {
   /** The event's key follows. {@code page-start.js} sets this cookie from a link's fragment. */
   private static final String COOKIE = "seatkeeper-preview-";
 
@@ -58,6 +67,9 @@ public record DraftGuard(
 
   /** Guards a route that strangers can call for an event. */
   public Route wrapRoute(Route route) {
+    if (route.template().equals(PictureEndpoints.PATH)) {
+      return route.withEndpoint(exchange -> guardPicture(route, exchange));
+    }
     if (route.access() == RouteAccess.SECRET || !route.template().contains("{event}")) {
       return route;
     }
@@ -75,9 +87,30 @@ public record DraftGuard(
         });
   }
 
+  private void guardPicture(Route route, Exchange exchange) {
+    exchange.offload(
+        () -> posters.draftsOf(exchange.param("picture")),
+        drafts -> {
+          if (drafts.isEmpty()) {
+            route.endpoint().handle(exchange);
+            return;
+          }
+          Map<Draft, Caller> callers = new HashMap<>();
+          drafts.forEach(draft -> callers.put(draft, Caller.of(exchange.request(), draft.key())));
+          exchange.offload(() -> judgePicture(callers), verdict -> serve(route, exchange, verdict));
+        });
+  }
+
+  private Verdict judgePicture(Map<Draft, Caller> callers) {
+    if (callers.entrySet().stream().noneMatch(each -> maySee(each.getValue(), each.getKey()))) {
+      throw PictureEndpoints.unknownPicture();
+    }
+    return new Verdict.Private();
+  }
+
   /** The pipeline has authenticated these callers, and their responses are never cached. */
   private static boolean isSaleByStaff(Route route, Exchange exchange, EventMetadata event) {
-    return route.access().needsKey() && isStaff(exchange.credential(), event);
+    return route.access().needsKey() && isStaff(exchange.credential(), event.workspace());
   }
 
   /**
@@ -97,14 +130,14 @@ public record DraftGuard(
     if (!event.isDraftNow()) {
       return new Verdict.Pass();
     }
-    if (maySee(caller, event)) {
+    if (maySee(caller, Draft.of(event))) {
       return new Verdict.Private();
     }
     if (!byLink) {
       throw Problems.eventUnknown(key).toException();
     }
     return new Verdict.IfLinkIsValid(
-        COOKIE + key + "=" + previews.issue(event).text() + "; Path=/; SameSite=Lax");
+        COOKIE + key + "=" + previews.issue(Draft.of(event)).text() + "; Path=/; SameSite=Lax");
   }
 
   private static void serve(Route route, Exchange exchange, Verdict verdict) {
@@ -119,9 +152,11 @@ public record DraftGuard(
                     ? Problems.eventUnknown(exchange.param("event"))
                     : problem);
         if (route.method().equals(HttpMethod.GET)) {
+          String secure = SessionCookie.isHttps(exchange.request()) ? "; Secure" : "";
           // The holder of a ticket needs the event's name and date, too.
           exchange.interceptResponse(
-              response -> exchange.respond(uncached(response).withHeader("set-cookie", cookie)));
+              response ->
+                  exchange.respond(uncached(response).withHeader("set-cookie", cookie + secure)));
         }
       }
     }
@@ -149,23 +184,23 @@ public record DraftGuard(
     if (!event.isDraftNow()) {
       return PageAudience.Access.PUBLIC;
     }
-    return maySee(caller, event) ? PageAudience.Access.PRIVATE : PageAudience.Access.HIDDEN;
+    return maySee(caller, Draft.of(event))
+        ? PageAudience.Access.PRIVATE
+        : PageAudience.Access.HIDDEN;
   }
 
-  private boolean maySee(Caller caller, EventMetadata event) {
+  private boolean maySee(Caller caller, Draft event) {
     keys.refresh();
     Session session =
         caller.session == null ? null : keys.verifySession(caller.session, time.millis());
     return Stream.of(
                 caller.key == null ? null : keys.lookUp(caller.key),
                 session == null ? null : session.credential())
-            .anyMatch(credential -> isStaff(credential, event))
+            .anyMatch(credential -> isStaff(credential, event.workspace()))
         || (caller.preview != null && previews.isValid(event, caller.preview));
   }
 
-  private static boolean isStaff(@Nullable Credential credential, EventMetadata event) {
-    return credential != null
-        && credential.secret()
-        && credential.workspace().equals(event.workspace());
+  private static boolean isStaff(@Nullable Credential credential, String workspace) {
+    return credential != null && credential.secret() && credential.workspace().equals(workspace);
   }
 }

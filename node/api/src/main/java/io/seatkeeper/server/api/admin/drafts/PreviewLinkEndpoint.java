@@ -7,6 +7,7 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.shows.DraftPosters.Draft;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -30,7 +31,7 @@ public record PreviewLinkEndpoint(EventDirectory events, PreviewTokens tokens) {
 
   private ApiResponse issue(Exchange exchange) {
     EventMetadata event = events.find(exchange);
-    PreviewTokens.Token token = tokens.issue(event);
+    PreviewTokens.Token token = tokens.issue(Draft.of(event));
     String url = exchange.buyersOrigin() + "/e/" + event.key() + "#preview=" + token.text();
     return ApiResponse.json(200, new PreviewLink(url, token.expiresAt().toString()));
   }

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.admin.drafts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.shows.DraftPosters.Draft;
 import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.keys.Keyring;
 import io.seatkeeper.server.keys.SigningKeys;
@@ -22,14 +22,14 @@ public record PreviewTokens(Keyring keyring, TimeSource time) {
   record Token(String text, Instant expiresAt) {}
 
   /** May block. */
-  Token issue(EventMetadata event) {
+  Token issue(Draft event) {
     long expirySeconds = time.millis() / 1000 + LIFETIME.toSeconds();
     return new Token(
         sign(keysOf(event).current(), event, expirySeconds), Instant.ofEpochSecond(expirySeconds));
   }
 
   /** May block. */
-  boolean isValid(EventMetadata event, String text) {
+  boolean isValid(Draft event, String text) {
     Matcher parts = FORM.matcher(text);
     if (!parts.matches()) {
       return false;
@@ -42,12 +42,12 @@ public record PreviewTokens(Keyring keyring, TimeSource time) {
             .anyMatch(right -> MessageDigest.isEqual(text.getBytes(UTF_8), right.getBytes(UTF_8)));
   }
 
-  private SigningKeys keysOf(EventMetadata event) {
+  private SigningKeys keysOf(Draft event) {
     return keyring.of(event.workspace());
   }
 
   /** The number keeps a link from opening a later event with the same key. */
-  private static String sign(SigningKeys.Version key, EventMetadata event, long expirySeconds) {
+  private static String sign(SigningKeys.Version key, Draft event, long expirySeconds) {
     byte[] signature =
         Hmac.sign(
             Hmac.key(Hmac.sign(key, "draft preview".getBytes(UTF_8))),

@@ -80,7 +80,11 @@ final class LaterEvents {
                   .formatted(end.event().key())
               + (number == 0
                   ? "It cannot be recreated, because its workspace, key or seating chart differs."
-                  : "It is recreated with its sale paused, without blocks or channels."));
+                  : "It is recreated %s, without blocks or channels."
+                      .formatted(
+                          end.event().sale().isUnannounced()
+                              ? "as a draft"
+                              : "with its sale paused")));
     }
   }
 
@@ -106,12 +110,15 @@ final class LaterEvents {
             event.name(),
             event.chart(),
             event.chartVersion(),
-            event.settings());
+            event.settings(),
+            event.sale().isUnannounced());
     if (!ensureChart(log, chart) || cluster.tryApply(log, create) instanceof Refused) {
       return 0;
     }
     int number = Objects.requireNonNull(cluster.shard(log).eventByKey(event.key())).event();
-    cluster.apply(log, new SetSaleState(number, SaleState.PAUSED));
+    if (!event.sale().isUnannounced()) {
+      cluster.apply(log, new SetSaleState(number, SaleState.PAUSED));
+    }
     cluster.apply(log, new SetPrices(number, event.prices()));
     copyDocuments(event, number);
     return number;

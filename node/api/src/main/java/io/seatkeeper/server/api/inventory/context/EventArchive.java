@@ -109,6 +109,10 @@ public final class EventArchive {
     }
   }
 
+  public Shard catalogue() {
+    return shards.catalogue();
+  }
+
   public Mode workspaceMode(String workspace) {
     return shards.catalogue().read(ShardView::workspaces).stream()
         .filter(each -> each.workspace().equals(workspace))

@@ -135,9 +135,14 @@ public final class EventDirectory implements AutoCloseable {
     return justLeft ? new DepartedException(group) : Cells.inAnotherCell(group);
   }
 
+  /** Whether this cell's catalogue places an event's group in another cell; may block. */
+  public boolean isInAnotherCell(String key) {
+    return Cell.ofPlacement(placementOf(groupOf(key))).isPresent();
+  }
+
   private EventMetadata load(String key) {
     // Such a group may still have a frozen copy here.
-    if (Cell.ofPlacement(placementOf(groupOf(key))).isPresent()) {
+    if (isInAnotherCell(key)) {
       throw inAnotherCell(groupOf(key));
     }
     EventMetadata read = readFromOwningShard(key);

@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problems;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +149,11 @@ public final class SaleRequest {
     for (String eventKey : eventKeys) {
       EventMetadata event = directory.findCached(scope, eventKey);
       if (event == null || (event.draft() && !isSecretKey())) {
-        return () -> events = eventKeys.stream().map(each -> loadEvent(scope, each)).toList();
+        return () ->
+            events =
+                eventKeys.stream()
+                    .map(each -> loadEvent(scope, each, eventKeys.getFirst()))
+                    .toList();
       }
       cached.add(event);
     }
@@ -157,8 +162,14 @@ public final class SaleRequest {
   }
 
   /** A body can name events too, which the guard on the path does not see. */
-  private EventMetadata loadEvent(WorkspaceScope scope, String eventKey) {
+  private EventMetadata loadEvent(WorkspaceScope scope, String eventKey, String firstKey) {
     if (!isSecretKey()) {
+      // The request was routed by its first event. Only another cell knows which of its own are
+      // drafts.
+      if (!EventDirectory.groupOf(eventKey).equals(EventDirectory.groupOf(firstKey))
+          && support.events().isInAnotherCell(eventKey)) {
+        throw Problems.eventUnknown(eventKey).toException();
+      }
       support.events().rejectDraft(eventKey);
     }
     return support.events().findForChange(scope, eventKey, key);

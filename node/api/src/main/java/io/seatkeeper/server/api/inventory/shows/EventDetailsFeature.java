@@ -13,6 +13,7 @@ public final class EventDetailsFeature extends ApiFeature {
   private final PictureStore pictures;
   private final OrganiserProfileStore profiles;
   private final EventListingCache listings;
+  private final DraftPosters draftPosters;
 
   public EventDetailsFeature(
       ApiContext context, PromoCodeStore promoCodes, OnlineSaleGate onlineSale, DataKinds kinds) {
@@ -32,6 +33,14 @@ public final class EventDetailsFeature extends ApiFeature {
             cancellations,
             promoCodes,
             onlineSale,
+            profiles,
+            context.cells());
+    draftPosters =
+        new DraftPosters(
+            context.catalogue(),
+            context.events(),
+            context.orderIndex(),
+            listings,
             profiles,
             context.cells());
     addRoutes(new PictureEndpoints(pictures).routes());
@@ -63,6 +72,10 @@ public final class EventDetailsFeature extends ApiFeature {
 
   public OrganiserProfileStore profiles() {
     return profiles;
+  }
+
+  public DraftPosters draftPosters() {
+    return draftPosters;
   }
 
   public EventListingCache listings() {

@@ -191,6 +191,12 @@ public final class EventListingCache implements EventListingSource {
     return List.copyOf(shows);
   }
 
+  /** Whether a picture is the poster of an announced event that has not ended; may block. */
+  boolean hasPoster(String picture) {
+    return Stream.concat(listings().toCompletableFuture().join().stream(), remote.stale().stream())
+        .anyMatch(show -> show.picture().equals(picture));
+  }
+
   /** Returns the other listed dates of a show; may block. */
   public List<FurtherDate> otherDates(String event, String name) {
     List<FurtherDate> others = new ArrayList<>();

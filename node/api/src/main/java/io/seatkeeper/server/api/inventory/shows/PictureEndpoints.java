@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.StoredPicture
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.exchange.SessionCookie;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.Content;
@@ -20,6 +21,8 @@ import java.util.List;
 
 /** Endpoints that upload event pictures and serve them publicly. */
 public final class PictureEndpoints {
+  public static final String PATH = "/v1/pictures/{picture}";
+
   private final PictureStore pictures;
 
   public PictureEndpoints(PictureStore pictures) {
@@ -33,7 +36,7 @@ public final class PictureEndpoints {
             .accepting(Content.PICTURE, PictureStore.MAX_BYTES)
             .returning(201, StoredPicture.class)
             .handle(this::store),
-        Route.read("/v1/pictures/{picture}", WORKSPACE, OPEN)
+        Route.read(PATH, WORKSPACE, OPEN)
             .routedTo(LOCAL)
             .returning(200, Content.binary("image/webp"))
             .handle(this::read));
@@ -51,14 +54,20 @@ public final class PictureEndpoints {
     return ApiResponse.json(201, new StoredPicture(picture, bytes.length));
   }
 
+  public static RuntimeException unknownPicture() {
+    return Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such picture.").toException();
+  }
+
   private ApiResponse read(Exchange exchange) {
     String picture = exchange.param("picture");
     Bytes bytes = pictures.readBytes(picture);
     if (bytes == null) {
-      throw Problem.of(ProblemCode.PATH_UNKNOWN, "There is no such picture.").toException();
+      throw unknownPicture();
     }
+    // The box office shows an upload before it is saved, perhaps as a draft's poster.
+    String caches = SessionCookie.read(exchange.request()) == null ? "public" : "private";
     return ApiResponse.of(200, PictureStore.contentTypeOf(picture), bytes.toArray())
-        .withHeader("cache-control", "public, max-age=31536000, immutable")
+        .withHeader("cache-control", caches + ", max-age=31536000, immutable")
         .withHeader("content-security-policy", "default-src 'none'");
   }
 }

@@ -62,6 +62,8 @@ public final class EmailVerificationEndpoint {
         || !orders
             .keysOf(metadata)
             .isMailCode(metadata.group(), order, kept.buyer().mail(), code)) {
+      // The error below would tell a stranger that a draft exists.
+      orders.events().rejectDraft(metadata.key());
       throw Problems.invalidValue(
           "/code",
           "This link does not match the order's email address. Use the link in the most recent"

@@ -16,6 +16,7 @@ import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.GreetingName;
 import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.route.KeyedLinks;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -271,7 +272,7 @@ public final class OrderEmailComposer {
     Order document = found.toBody(settings.pages());
     String code = found.keys().mailCode(found.event().group(), order.reference(), buyer.mail());
     // In the URL fragment, the code is not logged, and link scanners cannot confirm with it.
-    String page = document.url() + "&mail=" + code;
+    String page = KeyedLinks.withFragment(document.url(), "mail=" + code);
     EmailBody body =
         new EmailBody()
             .title(document.eventName())

@@ -9,6 +9,7 @@ import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
 import io.seatkeeper.server.mail.MailSettings;
+import io.seatkeeper.server.route.KeyedLinks;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -83,9 +84,10 @@ public final class OrderLinksEmail {
   private static String orderUrl(RecoveredOrder lost, Order order) {
     Buyer buyer = lost.stored().buyer();
     return OrderNotificationRule.awaitsConfirmation(lost.access().order(), buyer)
-        ? order.url()
-            + "&mail="
-            + lost.access().keys().mailCode(lost.stored().group(), order.order(), buyer.mail())
+        ? KeyedLinks.withFragment(
+            order.url(),
+            "mail="
+                + lost.access().keys().mailCode(lost.stored().group(), order.order(), buyer.mail()))
         : order.url();
   }
 }

@@ -132,8 +132,8 @@ public final class OrderBodies {
                   + " none. Secret key only.")
           @Nullable Map<String, String> source,
       @ApiDoc(
-              "Only while the order is open: put it into a payment's return URL in place of the"
-                  + " key. It shows only the payment's result.")
+              "Only while the order is open, from feature version 31: put it into a payment's"
+                  + " return URL in place of the key. It shows only the payment's result.")
           @Nullable String returnToken) {
     public Order withApproval(@Nullable String secret) {
       return withPaymentStatus(secret, paymentLine);

@@ -30,6 +30,7 @@ import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.route.KeyedLinks;
 import java.time.Duration;
 import java.util.List;
 
@@ -104,7 +105,9 @@ public final class OrderEndpoints {
 
   private ApiResponse read(Exchange exchange) {
     String reference = pathReference(exchange);
-    Order order = orderService.readOrderBody(exchange, reference);
+    Order order =
+        KeyedLinks.forCaller(
+            exchange.request(), () -> orderService.readOrderBody(exchange, reference));
     operations.refreshPayment(order);
     return ApiResponse.json(200, paymentQueueStatus.withPosition(exchange.param("event"), order));
   }

@@ -26,6 +26,7 @@ import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.route.KeyedLinks;
 import io.seatkeeper.server.text.OrderSource;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -130,7 +131,8 @@ public final class OrderMapper {
     String event = first == null ? "" : first.key;
     String key = Secret.ORDER_KEY.redactIfHidden(keys.orderKey(order));
     boolean open = order.state() == OrderState.OPEN;
-    String link = pagePath(event, order.reference(), key);
+    boolean upgraded = KeyedLinks.isUpgraded(home == null ? archive.catalogue() : home);
+    String link = KeyedLinks.withKey(pagePath(event, order.reference()), key, upgraded);
     ShopNote note = secret ? order.annotations().note() : ShopNote.NONE;
     Map<String, String> values = secret ? metadataOf(order) : Map.of();
     return new Order(
@@ -181,7 +183,9 @@ public final class OrderMapper {
         null,
         paymentMethod(order),
         note.source().isEmpty() ? null : OrderSource.decode(note.source()).parameters(),
-        open && !key.isEmpty() ? keys.returnToken(order.group(), order.reference()) : null);
+        open && upgraded && !key.isEmpty()
+            ? keys.returnToken(order.group(), order.reference())
+            : null);
   }
 
   Map<String, String> metadataOf(OrderView order) {
@@ -278,16 +282,6 @@ public final class OrderMapper {
       first = first == null ? facts : first;
     }
     return first;
-  }
-
-  /** Returns the path of an order's page; an empty key is omitted. */
-  public static String pagePath(String event, String reference, String key) {
-    return appendKey(pagePath(event, reference), key);
-  }
-
-  /** Browsers do not send the fragment, so no access log has it. */
-  public static String appendKey(String path, String key) {
-    return key.isEmpty() ? path : path + "#key=" + key;
   }
 
   /** The path of an order's page, without its key. */

@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.cell.MoveParticipant;
+import io.seatkeeper.server.route.KeyedLinks;
 import io.seatkeeper.server.ticketing.personaldata.KeptInvoice;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
@@ -70,7 +71,7 @@ public final class ReceiptService {
 
   /** Derives the link to the receipt page from the link to the order's page. */
   public static String pageLink(String ofOrder) {
-    return ofOrder.replace("#key=", "/receipt#key=");
+    return ofOrder.replaceFirst("[?#]key=", "/receipt$0");
   }
 
   /** All rates that the receipts of some events can have. */
@@ -89,7 +90,10 @@ public final class ReceiptService {
     Taxes orderTaxes = builder.taxesOf(order, revisions);
     String link =
         pageLink(
-            OrderMapper.pagePath(event.key(), order.reference(), shown.keys().orderKey(order)));
+            KeyedLinks.withKey(
+                OrderMapper.pagePath(event.key(), order.reference()),
+                shown.keys().orderKey(order),
+                KeyedLinks.isUpgraded(archive.catalogue())));
     String method = PaymentMethodName.of(order);
     return new Receipts(
         order.reference(),

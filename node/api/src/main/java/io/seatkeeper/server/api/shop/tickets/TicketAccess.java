@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.route.KeyedLinks;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.util.function.Predicate;
@@ -81,9 +82,10 @@ public final class TicketAccess {
             .ticketKey(
                 transferOf(order, place) == null ? subject : subject.inGeneration(0),
                 keySubject(order, event, place));
-    return OrderMapper.appendKey(
+    return KeyedLinks.withKey(
         OrderMapper.pagePath(event, reference) + "/" + place.name(),
-        Secret.TICKET.redactIfHidden(key));
+        Secret.TICKET.redactIfHidden(key),
+        KeyedLinks.isUpgraded(near.shard()));
   }
 
   /**

@@ -26,6 +26,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.route.KeyedLinks;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -143,7 +144,9 @@ public final class TicketService {
       throw unknownTicket(named.name());
     }
     int after = (int) exchange.query("after", 0, Integer.MAX_VALUE, 0);
-    return toBody(booking, exchange.buyersOrigin(), name, after, holder, true);
+    return KeyedLinks.forCaller(
+        exchange.request(),
+        () -> toBody(booking, exchange.buyersOrigin(), name, after, holder, true));
   }
 
   /**
@@ -190,7 +193,13 @@ public final class TicketService {
                     .orderKey(
                         OrderKeys.Subject.of(event.group(), booking.reference, booking.order)))
             : null;
-    String link = key == null ? null : OrderMapper.pagePath(event.key(), booking.reference, key);
+    String link =
+        key == null
+            ? null
+            : KeyedLinks.withKey(
+                OrderMapper.pagePath(event.key(), booking.reference),
+                key,
+                KeyedLinks.isUpgraded(event.shard()));
     int resold =
         key == null || booking.order == null
             ? 0

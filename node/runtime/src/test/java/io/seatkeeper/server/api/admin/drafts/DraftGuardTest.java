@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.drafts;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.Route;
@@ -7,12 +8,20 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.testsupport.Started;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.json.pointer.JsonPointer;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -171,7 +180,155 @@ final class DraftGuardTest {
         visit("/v1/events/guests/orders/" + order.json("order") + "?key=" + order.json("key"), "");
 
     assertThat(read.status()).isEqualTo(200);
+    String path = "/v1/events/guests/orders/" + order.json("order") + "?key=" + order.json("key");
+    assertThat(
+            server
+                .send("GET", path, null, null, Map.of("x-forwarded-proto", "https"))
+                .header("set-cookie"))
+        .endsWith("; Secure");
     assertThat(visit("/v1/events/guests/overview", cookieOf(read)).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldAnswerStrangersWellFormedRequestsAsForAnUnknownEvent() {
+    draft("probed");
+    JsonObject paths = new JsonObject(visit("/openapi.json", "").body()).getJsonObject("paths");
+    SoftAssertions softly = new SoftAssertions();
+    int examples = 0;
+
+    for (Route route : server.routes()) {
+      if (route.access() != RouteAccess.SECRET && route.template().contains("{event}")) {
+        String method = route.method().name();
+        JsonObject operation =
+            paths.getJsonObject(route.template()).getJsonObject(method.toLowerCase(Locale.ROOT));
+        Object example =
+            JsonPointer.from("/requestBody/content/application~1json/example").queryJson(operation);
+        examples += example == null ? 0 : 1;
+        String body = example == null ? route.maxBodyBytes() > 0 ? "{}" : null : example.toString();
+        String path =
+            route
+                .template()
+                .replace("{event}", "EVENT")
+                .replace("{order}", "K7Q2-9XFD")
+                .replace("{ticket}", "1-0")
+                .replace("{entry}", "0123456789abcdef")
+                .replace("{holdToken}", server.token())
+                .replace("{label}", "Stalls-A-1");
+        for (String key : Arrays.asList(null, server.publicKey())) {
+          softly
+              .assertThat(outcome(method, path, key, body, "probed"))
+              .as(route.name())
+              .isEqualTo(outcome(method, path, key, body, UNKNOWN));
+        }
+      }
+    }
+
+    assertThat(examples).isGreaterThan(15);
+    softly.assertAll();
+  }
+
+  @Test
+  void shouldKeepADeletedDraftHidden() {
+    draft("gone");
+    assertThat(server.delete("/v1/events/gone").status()).isBetween(200, 204);
+
+    for (String part :
+        List.of(
+            "",
+            "/show",
+            "/overview",
+            "/orders/1?key=x",
+            "/orders/1/tickets?key=x",
+            "/orders/1/receipt?key=x")) {
+      assertThat(outcome("GET", "/v1/events/EVENT" + part, null, null, "gone"))
+          .isEqualTo(outcome("GET", "/v1/events/EVENT" + part, null, null, UNKNOWN));
+    }
+  }
+
+  @Test
+  void shouldKeepAnAnnouncedEventWithoutADatePublicWhenItIsClosed() {
+    draft("opened");
+    server.put("/v1/events/opened/sale/state", "{\"state\":\"on-sale\"}");
+    announce("never-opened");
+
+    for (String event : List.of("opened", "never-opened")) {
+      Response closed = server.put("/v1/events/" + event + "/sale/state", "{\"state\":\"closed\"}");
+
+      assertThat(closed.json("state")).isEqualTo("closed");
+      assertThat(visit("/v1/events/" + event, "").status()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void shouldBringADeletedDraftBackAsADraft() {
+    draft("back");
+    server.delete("/v1/events/back");
+
+    assertThat(server.put("/v1/deleted-events/back", "{\"deleted\":false}").status())
+        .isEqualTo(204);
+
+    assertThat(visit("/v1/events/back", "").status()).isEqualTo(404);
+  }
+
+  @Test
+  void shouldShowADraftsPosterOnlyToThoseWhoSeeTheDraft() {
+    draft("poster");
+    String picture = poster("poster", "embargoed");
+
+    Response previewed = visit(picture, "seatkeeper-preview-poster=" + previewToken("poster"));
+
+    assertThat(visit(picture, "").code()).isEqualTo("PATH_UNKNOWN");
+    assertThat(previewed.status()).isEqualTo(200);
+    assertThat(previewed.header("cache-control")).isEqualTo("private, no-store");
+    assertThat(server.get(picture).status()).isEqualTo(200);
+  }
+
+  @Test
+  void shouldShowAPosterWhileAnyOfItsEventsIsAnnounced() {
+    draft("revival");
+    String picture = poster("revival", "shared");
+    announce("premiere");
+    poster("premiere", "shared");
+    assertThat(visit(picture, "").header("cache-control")).startsWith("public");
+
+    server.put("/v1/events/premiere/sale/state", "{\"state\":\"draft\"}");
+
+    server.advanceUntil(
+        "the poster is hidden", Duration.ofSeconds(3), () -> visit(picture, "").status() == 404);
+  }
+
+  @Test
+  void shouldEndOpenFeedsWhenAnEventBecomesADraft() throws Exception {
+    announce("watched");
+    URI feed = URI.create("http://localhost:" + server.port() + "/v1/events/watched/changes");
+    try (HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+        Stream<String> lines =
+            client.send(HttpRequest.newBuilder(feed).build(), BodyHandlers.ofLines()).body()) {
+      server.put("/v1/events/watched/sale/state", "{\"state\":\"draft\"}");
+
+      assertThat(CompletableFuture.supplyAsync(lines::count)).succeedsWithin(Duration.ofMinutes(1));
+      assertThat(visit("/v1/events/watched/changes", "").status()).isEqualTo(404);
+    }
+  }
+
+  private static void announce(String event) {
+    draft(event);
+    assertThat(
+            server
+                .put(
+                    "/v1/events/" + event + "/sale/schedule",
+                    "{\"onSaleAt\":\"2099-01-01T00:00:00Z\"}")
+                .json("state"))
+        .isEqualTo("scheduled");
+  }
+
+  /** Gives an event a poster, and returns its path. */
+  private static String poster(String event, String content) {
+    String name = server.sendPicture(("RIFF    WEBPVP8 " + content).getBytes(UTF_8));
+    assertThat(
+            server.put("/v1/events/" + event + "/show", "{\"picture\":\"" + name + "\"}").status())
+        .isEqualTo(200);
+    return "/v1/pictures/" + name;
   }
 
   private static void draft(String event) {

@@ -213,6 +213,20 @@ class ClusterRestoreTest {
         .isEqualTo(403);
   }
 
+  @Test
+  void shouldRecreateALaterDraftWithSalesAsADraft() throws Exception {
+    scene.markRestorePoint();
+    scene.send("POST", "/v1/events", "{\"key\":\"reunion\",\"chart\":\"house\",\"draft\":true}");
+    bookFloor("reunion", 2);
+
+    scene.restore(true);
+
+    assertThat(scene.decide("apply").number("pending")).isZero();
+    assertThat(scene.get("/v1/events/reunion/orders/sold/tickets").list("tickets")).hasSize(2);
+    assertThat(scene.server.send("GET", "/v1/events/reunion", null, null, Map.of()).status())
+        .isEqualTo(404);
+  }
+
   private String addKey(String name) {
     return (String) scene.send("POST", "/v1/keys", "{\"name\":\"" + name + "\"}").json("key");
   }

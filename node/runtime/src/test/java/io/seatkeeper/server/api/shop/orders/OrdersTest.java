@@ -325,4 +325,24 @@ class OrdersTest {
     assertThat(refused.code()).isEqualTo("OBJECT_UNKNOWN");
     assertThat(refused.list("objects")).containsExactly("Stalls-Z-1");
   }
+
+  @Test
+  void shouldGiveAnOpenPageOfTheLastReleaseLinksThatItCanTakeApart() {
+    TestShop shop = TestShop.open(server, "left-open");
+    Opened order = shop.buy("Stalls-A-1");
+    String path = shop.path("/orders/" + order.order());
+    Map<String, String> browser = Map.of("user-agent", "Mozilla/5.0");
+    Map<String, String> newPage =
+        Map.of("user-agent", "Mozilla/5.0", "Seatkeeper-Order-Key", order.key());
+
+    for (String part : List.of("", "/tickets")) {
+      assertThat(
+              server.send("GET", path + part + "?key=" + order.key(), null, null, browser).body())
+          .contains("?key=")
+          .doesNotContain("#key=");
+      assertThat(server.send("GET", path + part, null, null, newPage).body())
+          .contains("#key=")
+          .doesNotContain("?key=");
+    }
+  }
 }
