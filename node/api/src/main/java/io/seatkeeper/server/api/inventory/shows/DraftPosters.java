@@ -14,7 +14,6 @@ import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Finds out whether only drafts, in any cell, show a picture. */
 public final class DraftPosters {
@@ -78,10 +77,10 @@ public final class DraftPosters {
   private boolean isBranding(String picture) {
     return catalogue.read(ShardView::workspaces).stream()
         .map(WorkspaceView::workspace)
-        .flatMap(
+        .anyMatch(
             each ->
-                Stream.of(profiles.profile(each).logo(), profiles.appearance(each).headerImage()))
-        .anyMatch(picture::equals);
+                picture.equals(profiles.profile(each).logo())
+                    || picture.equals(profiles.appearance(each).headerImage()));
   }
 
   private boolean isStored(String picture) {

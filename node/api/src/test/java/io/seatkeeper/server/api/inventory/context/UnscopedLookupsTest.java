@@ -19,6 +19,7 @@ class UnscopedLookupsTest {
       List.of(
           "Api",
           "DraftGuard",
+          "DraftPosters",
           "EventListingCache",
           "QueueStatusCache",
           "QueueSigningKeys",
