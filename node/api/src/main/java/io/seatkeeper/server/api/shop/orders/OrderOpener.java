@@ -12,6 +12,7 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -129,7 +130,10 @@ public final class OrderOpener {
       Supplier<OrderCode> promoCode)
       throws InterruptedException {
     long token = spec.token;
-    Rules rules = readRules(event, asked);
+    OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), named, 0);
+    Rules rules = readRules(event, asked, ids.reference());
+    // A retry must name its order as the first attempt did, also after a rotation.
+    OrderKeys.OrderIds first = ids.orThoseOf(rules.existing());
     // What was held in a presale may be ordered after its end, which the engine leaves to the
     // organiser. Without items an order may be of other events too, whose sales stand elsewhere.
     Caller caller = rules.presaleOver() && !spec.items.isEmpty() ? Caller.ORGANISER : asked;
@@ -137,10 +141,10 @@ public final class OrderOpener {
     OrderCode known =
         spec.complimentary
             ? OrderCode.COMPLIMENTARY
-            : codeOfExistingOrder(event, token, deriveIds(event, named, 0));
+            : codeOfExistingOrder(rules.existing(), token, first);
     OrderCode code = known == null ? promoCode.get() : known;
     for (int attempt = 0; ; attempt++) {
-      OrderKeys.OrderIds naming = deriveIds(event, named, attempt);
+      OrderKeys.OrderIds naming = attempt == 0 ? first : idsAfterCollision(event, named, attempt);
       ShopNote note = orderService.metadata().detach(event, naming.reference(), spec.note);
       Reply reply =
           sender.send(
@@ -166,8 +170,7 @@ public final class OrderOpener {
     }
   }
 
-  /** A retry must name its order as the first attempt did, also after a rotation. */
-  private OrderKeys.OrderIds deriveIds(EventMetadata event, RequestKey named, int attempt) {
+  private OrderKeys.OrderIds idsAfterCollision(EventMetadata event, RequestKey named, int attempt) {
     OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), named, attempt);
     return ids.orThoseOf(event.shard().read(view -> view.order(event.number(), ids.reference())));
   }
@@ -189,8 +192,7 @@ public final class OrderOpener {
    * expired; null if there is no such order.
    */
   private static @Nullable OrderCode codeOfExistingOrder(
-      EventMetadata event, long token, OrderKeys.OrderIds naming) {
-    OrderView known = event.shard().read(view -> view.order(event.number(), naming.reference()));
+      @Nullable OrderView known, long token, OrderKeys.OrderIds naming) {
     if (known == null
         || known.token() != token
         || !known.idempotencyId().equals(naming.idempotencyId())) {
@@ -206,9 +208,11 @@ public final class OrderOpener {
    *
    * @param presaleOver whether the presale of the buyer's code is over, and the general sale has
    *     not opened
+   * @param existing the order that has the new one's reference already; read here to save a lock
    */
-  private record Rules(long maxHoldMillis, boolean presaleOver) {
-    static @Nullable Rules of(@Nullable EventView event, long wallMillis, Caller caller) {
+  private record Rules(long maxHoldMillis, boolean presaleOver, @Nullable OrderView existing) {
+    static @Nullable Rules of(ShardView view, int number, Caller caller, String reference) {
+      EventView event = view.event(number);
       if (event == null) {
         return null;
       }
@@ -216,14 +220,13 @@ public final class OrderOpener {
           event.sale().state() == SaleState.SCHEDULED
               && event.sale().schedule().presales().stream()
                   .filter(window -> caller.equals(new Caller.Buyer(window.codeHash())))
-                  .anyMatch(window -> window.untilWallMillis() <= wallMillis);
-      return new Rules(event.settings().maxHoldMillis(), over);
+                  .anyMatch(window -> window.untilWallMillis() <= view.wallMillis());
+      return new Rules(event.settings().maxHoldMillis(), over, view.order(number, reference));
     }
   }
 
-  private static Rules readRules(EventMetadata event, Caller caller) {
-    Rules rules =
-        event.shard().read(view -> Rules.of(view.event(event.number()), view.wallMillis(), caller));
+  private static Rules readRules(EventMetadata event, Caller caller, String reference) {
+    Rules rules = event.shard().read(view -> Rules.of(view, event.number(), caller, reference));
     if (rules == null) {
       throw Problems.eventUnknown(event.key()).toException();
     }
