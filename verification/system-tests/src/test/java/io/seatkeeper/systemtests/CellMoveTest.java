@@ -273,14 +273,26 @@ class CellMoveTest {
   }
 
   @Test
+  void shouldDeliverAnEmailThatIsQueuedWhenItsGroupMoves() {
+    buy(open(eu, "queued", "europe"), "Stalls-A-1", "traveller@example.org");
+
+    eu.moveToCell("queued", "us");
+
+    cells.awaitEmail("traveller@example.org");
+  }
+
+  @Test
   void shouldEraseBuyersFromTheDisksOfTheSource() throws IOException {
     TestShop shop = open(eu, "erased", "europe");
     succeeded(eu.patch(shop.path(""), "{\"settings\":{\"purchaseLimit\":4}}"));
-    buy(shop, "Stalls-A-1", "emigrant@example.org");
+    String buyer =
+        shop.path("/orders/" + buy(shop, "Stalls-A-1", "emigrant@example.org").order() + "/buyer");
+    // An email whose result is not recorded when the move freezes its group is sent again.
+    cells.awaitEmail("emigrant@example.org");
+    Until.holds("the email is recorded as sent", () -> eu.get(buyer).body().contains("\"sent\""));
 
     eu.moveToCell("erased", "us");
 
-    cells.awaitEmail("emigrant@example.org");
     eu.advance(Duration.ofHours(7));
     Until.holds(
         "the log is purged",
