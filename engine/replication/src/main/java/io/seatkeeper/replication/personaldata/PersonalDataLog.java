@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,7 @@ public final class PersonalDataLog implements AutoCloseable {
 
   private static final long MAX_EVERY_MILLIS = 1_000;
   private static final long SOON_MILLIS = 100;
+  private static final Duration OPEN_POLL = Duration.ofMillis(20);
   private static final Duration LATEST = Duration.ofSeconds(10);
 
   /** The time for which a node serves data without confirming that it knows all erasures. */
@@ -99,6 +101,32 @@ public final class PersonalDataLog implements AutoCloseable {
   /** Whether this node serves personal data now. */
   public boolean isOpen() {
     return trusted && lease.isValid() && replica.shard().status().ready();
+  }
+
+  /** Whether the cluster's feature version has this log, so that every node should serve it. */
+  public boolean isExpected() {
+    return trusted || sizing.cellSupports(VersionedFeature.PERSONAL_DATA);
+  }
+
+  /** Whether this node has served personal data since it started. */
+  public boolean hasOpened() {
+    return trusted;
+  }
+
+  /** Whether this node has caught up with a leader of the log. It may still have to purge. */
+  public boolean hasCaughtUp() {
+    return replica.shard().status().ready();
+  }
+
+  /** Waits until this node serves personal data, but no longer than a timeout. */
+  public void awaitOpen(Duration timeout) {
+    long beganNanos = time.nanos();
+    while (!isOpen()
+        && time.nanos() - beganNanos < timeout.toNanos()
+        && !health.isBroken()
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(OPEN_POLL.toNanos());
+    }
   }
 
   /** Whether this node leads the log. */
@@ -182,7 +210,11 @@ public final class PersonalDataLog implements AutoCloseable {
     }
     if (replica.shard().status().leader()) {
       followFeatureVersion();
-      padLogIfDue();
+      // After a long stop a purge is due at once. A running node serves during it, so a starting
+      // one opens first.
+      if (trusted || steps > MAX_STEPS) {
+        padLogIfDue();
+      }
       updateLimits();
     }
     long now = time.nanos();

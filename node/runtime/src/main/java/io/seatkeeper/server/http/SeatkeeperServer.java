@@ -49,6 +49,8 @@ public final class SeatkeeperServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SeatkeeperServer.class);
 
   /** Bounds the delay until a key's revocation takes effect. */
+  private static final Duration PERSONAL_DATA_TIMEOUT = Duration.ofSeconds(30);
+
   private static final long KEY_REFRESH_MILLIS = 200;
 
   private static final long TEXT_REFRESH_MILLIS = 1000;
@@ -235,8 +237,15 @@ public final class SeatkeeperServer implements AutoCloseable {
     Node node = null;
     try {
       node = Node.open(config.node(), config.fatal(), tracing);
-      return new SeatkeeperServer(
-          config, node, tracing, steps, movesEveryMillis, setups, payments, its, deliverKeys);
+      SeatkeeperServer server =
+          new SeatkeeperServer(
+              config, node, tracing, steps, movesEveryMillis, setups, payments, its, deliverKeys);
+      // A node with peers may have to wait for them, and says so in its readiness.
+      if (node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true)
+          && node.personalData().isExpected()) {
+        node.personalData().awaitOpen(PERSONAL_DATA_TIMEOUT);
+      }
+      return server;
     } catch (IOException | RuntimeException e) {
       try {
         if (node != null) {

@@ -6,6 +6,8 @@ import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.cluster.ClusterAdminClient.KnownNode;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.personaldata.PersonalDataLog;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.Optional;
  */
 public record Readiness(boolean serving, String reason) {
   private static final String FOLLOWER = "follower";
+  private static final Readiness READY = new Readiness(true, "");
 
   /**
    * The local status of a log.
@@ -52,7 +55,26 @@ public record Readiness(boolean serving, String reason) {
         .map(
             shard ->
                 new Readiness(true, shard.name() + " has had no leader since this node started."))
-        .orElse(readiness);
+        .orElseGet(() -> readiness.ready() ? ofPersonalData(node) : readiness);
+  }
+
+  private static Readiness ofPersonalData(Node node) {
+    PersonalDataLog log = node.personalData();
+    return log.isOpen() || !log.isExpected()
+        ? READY
+        : withoutPersonalData(
+            log.hasOpened(), log.hasCaughtUp(), hasRemoteLeader(node, NodeIdentity.PEOPLE));
+  }
+
+  /**
+   * A node that is about to serve personal data takes no buyers yet. In every other case it goes on
+   * selling, because the other nodes may be no better off. As with a shard, a running node stays
+   * ready while the log has no leader.
+   */
+  static Readiness withoutPersonalData(boolean hasOpened, boolean caughtUp, boolean ledElsewhere) {
+    return hasOpened && !caughtUp && !ledElsewhere
+        ? READY
+        : new Readiness(hasOpened || !caughtUp, "The node does not serve personal data yet.");
   }
 
   /**

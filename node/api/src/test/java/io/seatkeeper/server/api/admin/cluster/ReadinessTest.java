@@ -13,6 +13,28 @@ class ReadinessTest {
   private static final Log LACKING = new Log("s2", false, true);
 
   @Test
+  void shouldTakeNoBuyersWhileItPurgesPersonalDataAfterItsStart() {
+    Readiness readiness = Readiness.withoutPersonalData(false, true, true);
+
+    assertThat(readiness.serving()).isFalse();
+    assertThat(readiness.ready()).isFalse();
+  }
+
+  @Test
+  void shouldSellButNotBeReadyIfPersonalDataHasHadNoLeaderSinceItsStart() {
+    Readiness readiness = Readiness.withoutPersonalData(false, false, false);
+
+    assertThat(readiness.serving()).isTrue();
+    assertThat(readiness.ready()).isFalse();
+  }
+
+  @Test
+  void shouldStayReadyOnlyWhileNoNodeLeadsPersonalData() {
+    assertThat(Readiness.withoutPersonalData(true, false, false).ready()).isTrue();
+    assertThat(Readiness.withoutPersonalData(true, false, true).ready()).isFalse();
+  }
+
+  @Test
   void shouldServeWhileOneLogHasALeader() {
     Readiness readiness = Readiness.of(List.of(LEADERLESS, WELL), List.of());
 
