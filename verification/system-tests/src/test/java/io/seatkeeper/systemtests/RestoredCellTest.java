@@ -1,6 +1,7 @@
 package io.seatkeeper.systemtests;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
+import static io.seatkeeper.systemtests.TwoCells.buy;
 import static io.seatkeeper.systemtests.TwoCells.column;
 import static io.seatkeeper.systemtests.TwoCells.createIn;
 import static io.seatkeeper.systemtests.TwoCells.open;
@@ -10,12 +11,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestVenue;
+import io.seatkeeper.server.ticketing.personaldata.Erasure;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -151,6 +154,53 @@ class RestoredCellTest {
 
     assertThat(shop.on(cells.us).orderOf("Stalls-A-1")).isEqualTo(order.order());
     assertThat(column(cells.us.get("/v1/events"), "key")).containsExactly("early", "west");
+  }
+
+  @Test
+  void shouldRepeatAnErasureThatOnlyAnotherCellKnows() throws Exception {
+    TestShop shop = open(cells.eu, "west", "america");
+    String ada = shop.path("/orders/" + buy(shop, "Stalls-A-1", "ada@example.org").order());
+    buy(shop, "Stalls-A-2", "bob@example.org");
+    succeeded(cells.eu.put(ada + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
+    Path backup = cells.backUp(cells.us, "backup");
+    succeeded(cells.eu.post("/v1/people/removal", "{\"mail\":\"ada@example.org\"}"));
+    awaitTrace(cells.eu);
+    cells.us.close();
+
+    cells.us = cells.restore(backup, "us2", "america", "us");
+
+    Until.holds(
+        "she is erased before the cell is attached",
+        () -> "".equals(cells.us.get(ada + "/buyer").json().get("mail")));
+    TwoCells.attach(cells.us);
+    cells.awaitConnected();
+    assertThat(column(cells.eu.post("/v1/people/search", "{\"text\":\"example.org\"}"), "mail"))
+        .containsExactly("bob@example.org");
+    assertThat(cells.eu.get(ada + "/receipt").body()).contains("Example Ltd");
+  }
+
+  @Test
+  void shouldKeepABuyerWhoWasStoredAgainBeforeAMove() {
+    TestShop shop = open(cells.eu, "west", "america");
+    String buyer =
+        shop.path("/orders/" + buy(shop, "Stalls-A-1", "ada@example.org").order() + "/buyer");
+    succeeded(cells.eu.delete(buyer));
+    succeeded(cells.eu.put(buyer, "{\"name\":\"Bob\"}"));
+
+    cells.eu.moveToCell("west", "default");
+
+    awaitTrace(cells.us);
+    cells.eu.advance(Duration.ofSeconds(6));
+    assertThat(cells.eu.get(buyer).json("name")).isEqualTo("Bob");
+  }
+
+  private static void awaitTrace(TestServer node) {
+    node.advanceUntil(
+        "the cell knows of the erasure",
+        Duration.ofSeconds(1),
+        () ->
+            node.personalData().read(PersonalDataView::all).stream()
+                .anyMatch(Erasure.KIND::matches));
   }
 
   @Test

@@ -174,6 +174,7 @@ public final class PersonalDataState implements ReplicatedState {
   /** A rejection names only the record's kind, because its text may be stored elsewhere. */
   private @Nullable Refused validate(List<PersonalDataChange> changes) {
     long bytes = table.totalBytes();
+    boolean erases = false;
     for (PersonalDataChange change : changes) {
       PersonalDataRecord there = table.get(change.name());
       long revision = there == null ? 0 : there.revision();
@@ -184,8 +185,10 @@ public final class PersonalDataState implements ReplicatedState {
         return new Refused(Rejection.MALFORMED_COMMAND, change.kind());
       }
       bytes += change.bytes().length() - (there == null ? 0 : there.bytes().length());
+      erases |= change.isErasure() && there != null;
     }
-    boolean grows = bytes > table.totalBytes();
+    // An erasure's trace may be larger than its record, and no limit may prevent an erasure.
+    boolean grows = bytes > table.totalBytes() && !(erases && isReviewing());
     PersonalDataLimits limits = progress.limits;
     return grows && (bytes > limits.bytes() || table.size() + changes.size() > limits.records())
         ? new Refused(Rejection.TOO_MUCH_STATE, "personal data")

@@ -1,7 +1,10 @@
 package io.seatkeeper.replication.personaldata;
 
+import static io.seatkeeper.replication.personaldata.PersonalDataChange.ANY_REVISION;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -73,6 +76,26 @@ final class PersonalDataLimitsTest {
     apply(new Change(List.of(PersonalDataChange.erase("arena", "order", "K7", 1))));
 
     assertThat(PersonalDataView.of(state.view()).size()).isEqualTo(2);
+  }
+
+  @Test
+  void shouldStillEraseAtTheLimitIfTheTraceIsLargerThanTheRecord() {
+    byte[] upgrade =
+        PersonalDataState.FACTORY.encode(
+            Request.unkeyed(new SwitchBehaviour(VersionedFeature.RETENTION_REVIEW.sinceVersion())));
+    var _ = state.apply(1, 1, 1, upgrade, 0, upgrade.length);
+    limit(1, 3);
+    store("K7");
+
+    Outcome outcome =
+        apply(
+            new Change(
+                List.of(
+                    PersonalDataChange.erase("arena", "order", "K7", ANY_REVISION),
+                    PersonalDataChange.store(
+                        "arena", "erasure", "order/K7", 0, Long.MAX_VALUE, new byte[9]))));
+
+    assertThat(outcome).isInstanceOf(PaperStored.class);
   }
 
   @Test

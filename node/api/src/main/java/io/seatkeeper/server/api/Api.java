@@ -77,7 +77,8 @@ public final class Api implements AutoCloseable {
             context.dispatcher(),
             context.time(),
             context.cells().moves(),
-            context.keyring());
+            context.keyring(),
+            features.personalFields());
     eviction = idempotency.start(context.scheduler());
   }
 

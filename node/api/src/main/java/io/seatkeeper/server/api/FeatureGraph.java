@@ -6,6 +6,7 @@ import io.seatkeeper.server.api.admin.cells.CellsFeature;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.events.EventsFeature;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
+import io.seatkeeper.server.api.admin.idempotency.PersonalFields;
 import io.seatkeeper.server.api.admin.imports.ListImportsFeature;
 import io.seatkeeper.server.api.admin.kinds.StoredData;
 import io.seatkeeper.server.api.admin.moves.CellMover;
@@ -59,6 +60,7 @@ final class FeatureGraph {
   private final CellsFeature cells;
   private final CustomTextsFeature texts;
   private final PaymentsFeature payments;
+  private final PersonalFields personalFields;
   private final SetupFeature setup;
   private final SigningKeysFeature signingKeys;
   private final List<ApiFeature> features = new ArrayList<>();
@@ -106,7 +108,10 @@ final class FeatureGraph {
                 details.eventDetails(),
                 seats.holds(),
                 seats.tokens()));
-    register(new BasketsFeature(context, orders.orders(), orders.operations(), orders.opener()));
+    BasketsFeature baskets =
+        register(
+            new BasketsFeature(context, orders.orders(), orders.operations(), orders.opener()));
+    personalFields = new PersonalFields(orders.orders(), baskets::ordersOf);
     ReceiptsFeature receipts =
         register(
             new ReceiptsFeature(
@@ -333,6 +338,10 @@ final class FeatureGraph {
 
   List<ApiFeature> features() {
     return List.copyOf(features);
+  }
+
+  PersonalFields personalFields() {
+    return personalFields;
   }
 
   SetupFeature setup() {

@@ -7,12 +7,16 @@ import io.seatkeeper.replication.time.Scheduler.Work;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Starts periodic and delayed tasks. A shard without a leader is not logged as a warning. */
 public final class PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
+
+  private static final Duration READY_POLL = Duration.ofMillis(100);
 
   private PeriodicTask() {}
 
@@ -23,6 +27,26 @@ public final class PeriodicTask {
    */
   public static ScheduledTask every(Scheduler scheduler, long millis, String name, Work work) {
     return scheduler.every(Duration.ofMillis(millis), name, () -> runLoggingFailure(name, work));
+  }
+
+  /** Starts a periodic task that has a first run of its own, as soon as a condition holds. */
+  public static ScheduledTask onceReadyThenEvery(
+      Scheduler scheduler, long millis, String name, BooleanSupplier ready, Work first, Work work) {
+    AtomicBoolean begun = new AtomicBoolean();
+    ScheduledTask task =
+        scheduler.newTask(
+            () -> begun.get() ? Duration.ofMillis(millis) : READY_POLL,
+            name,
+            () -> {
+              if (begun.get()) {
+                runLoggingFailure(name, work);
+              } else if (ready.getAsBoolean()) {
+                begun.set(true);
+                runLoggingFailure(name, first);
+              }
+            });
+    task.startNow();
+    return task;
   }
 
   /** Runs a task once after a delay, on a virtual thread. */

@@ -10,6 +10,7 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.testsupport.Started;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,63 @@ class IdempotencyCacheTest {
 
     assertThat(again.body()).doesNotContain("Ada");
     assertThat(server.get(path).body()).doesNotContain("Ada");
+  }
+
+  @Test
+  void shouldReplayAnOrdersMetadataOnlyUntilItIsErased() {
+    TestShop shop = TestShop.open(server, "noted");
+    String opening = withMetadata(shop.holdToken("Stalls-A-1"));
+    String order =
+        shop.path("/orders/" + succeeded(server.post(shop.path("/orders"), opening)).json("order"));
+
+    assertReplaysMetadataUntilErased(order + "/cancellation", order);
+  }
+
+  @Test
+  void shouldReplayABasketsMetadataOnlyUntilItIsErased() {
+    TestShop shop = TestShop.open(server, "basket");
+    Response opened =
+        succeeded(server.post("/v1/baskets", withMetadata(shop.holdToken("Stalls-A-1"))));
+    String basket = "/v1/baskets/" + opened.json("basket");
+    succeeded(server.post(basket + "/payments", "{\"payment\":\"p\"}"));
+
+    assertReplaysMetadataUntilErased(
+        basket + "/cancellation", shop.path("/orders/" + shop.orderOf("Stalls-A-1")));
+  }
+
+  private static String withMetadata(String token) {
+    return "{\"holdToken\":\"%s\",\"metadata\":{\"customer\":\"Ada\"}}".formatted(token);
+  }
+
+  private void assertReplaysMetadataUntilErased(String step, String order) {
+    Response first = succeeded(server.send("POST", step, server.secretKey(), "{}", once));
+    assertThat(first.body()).contains("Ada");
+    assertThat(server.send("POST", step, server.secretKey(), "{}", once).body())
+        .isEqualTo(first.body());
+
+    succeeded(server.delete(order + "/buyer"));
+
+    Response again = succeeded(server.send("POST", step, server.secretKey(), "{}", once));
+    assertThat(again.header("seatkeeper-repeated")).isEqualTo("true");
+    assertThat(again.body())
+        .isEqualTo(first.body().replace(",\"metadata\":{\"customer\":\"Ada\"}", ""));
+  }
+
+  @Test
+  void shouldNotKeepTheRowsOfAnImportedList() {
+    String list = TestShop.open(server, "members").path("/code-lists/members");
+    succeeded(server.put(list, "{\"name\":\"Members\",\"codes\":0,\"terms\":{\"percent\":10}}"));
+    Map<String, String> headers = new HashMap<>(once);
+    headers.put("Content-Type", "text/csv");
+    String rows = "Code,Name\nM-1001,Ada\nM-1001,Ada Again\n,Ada Without";
+    assertThat(server.send("PUT", list + "/codes", server.secretKey(), rows, headers).body())
+        .contains("Ada");
+
+    Response again = server.send("PUT", list + "/codes", server.secretKey(), rows, headers);
+
+    assertThat(again.header("seatkeeper-repeated")).isEqualTo("true");
+    assertThat(again.number("names")).isEqualTo(1);
+    assertThat(again.body()).doesNotContain("Ada");
   }
 
   @Test

@@ -97,7 +97,7 @@ public final class GroupFences {
             });
   }
 
-  private @Nullable String groupOf(PersonalDataRecord record) {
+  @Nullable String groupOf(PersonalDataRecord record) {
     return kinds.groupOf(record.kind(), record.key(), record.bytes());
   }
 

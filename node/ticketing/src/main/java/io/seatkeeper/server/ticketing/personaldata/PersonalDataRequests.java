@@ -91,7 +91,64 @@ public final class PersonalDataRequests {
               "The order's new key, if this request has reissued the order by changing its"
                   + " address.")
           @Nullable String key,
-      @ApiDoc("The new address of the order's page, in the same case.") @Nullable String url) {}
+      @ApiDoc("The new address of the order's page, in the same case.") @Nullable String url) {
+
+    public static KeptBuyer none(String event, String order) {
+      return new KeptBuyer(event, order, "", "", "", null, null, null, null, null, null, null);
+    }
+
+    public static KeptBuyer of(
+        Buyer buyer,
+        @Nullable String keptUntil,
+        @Nullable List<BuyerMail> mails,
+        @Nullable String marketingConsentAt) {
+      return new KeptBuyer(
+          buyer.event(),
+          buyer.order(),
+          buyer.name(),
+          buyer.mail(),
+          buyer.language(),
+          keptUntil,
+          mails,
+          buyer.checkout(),
+          marketingConsentAt,
+          null,
+          null,
+          null);
+    }
+
+    public static KeptBuyer ofRecipient(Buyer person, @Nullable String keptUntil) {
+      return new KeptBuyer(
+          person.event(),
+          person.order(),
+          person.name(),
+          person.mail(),
+          person.language(),
+          keptUntil,
+          null,
+          null,
+          null,
+          true,
+          null,
+          null);
+    }
+
+    public KeptBuyer withLink(String newKey, String newUrl) {
+      return new KeptBuyer(
+          event,
+          order,
+          name,
+          mail,
+          language,
+          keptUntil,
+          mails,
+          checkout,
+          marketingConsentAt,
+          recipient,
+          newKey,
+          newUrl);
+    }
+  }
 
   /** The details that an event's page requires of buyers. */
   @Json

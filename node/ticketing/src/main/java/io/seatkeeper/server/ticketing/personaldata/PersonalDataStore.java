@@ -29,11 +29,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,6 @@ public final class PersonalDataStore {
 
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
   private static final Duration OPEN_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration PAUSE = Duration.ofMillis(20);
   private static final JsonType<DataSubject> SUBJECT = Json.lenientType(DataSubject.class);
 
   private final TimeSource time;
@@ -181,9 +181,22 @@ public final class PersonalDataStore {
   public void eraseOnRequest(List<PersonalDataRecord> records, List<PersonalDataChange> others)
       throws InterruptedException {
     long now = time.millis();
+    Set<String> invoices =
+        others.stream()
+            .filter(change -> change.kind().equals(KeptInvoice.KIND.name()))
+            .map(PersonalDataChange::key)
+            .collect(Collectors.toSet());
     apply(
         Stream.concat(
-                records.stream().flatMap(record -> Erasure.changesFor(record, now)),
+                records.stream()
+                    .flatMap(
+                        record ->
+                            Erasure.changesFor(
+                                record,
+                                fences.groupOf(record),
+                                ReceiptRecipientStore.KIND.matches(record)
+                                    && invoices.contains(record.key()),
+                                now)),
                 others.stream())
             .toList());
   }
@@ -252,6 +265,11 @@ public final class PersonalDataStore {
     return records.stream().filter(fences::isVisible).toList();
   }
 
+  /** The trace that this cell has of the same record, even if its group is hidden here. */
+  public @Nullable PersonalDataRecord knownTrace(String workspace, Erasure erasure) {
+    return read(view -> view.record(workspace, Erasure.KIND.name(), erasure.traceKey()));
+  }
+
   public GroupFences fences() {
     return fences;
   }
@@ -317,12 +335,7 @@ public final class PersonalDataStore {
 
   /** Waits briefly, because the log of a node that has just started opens in a moment. */
   void awaitOpen() {
-    long beganNanos = time.nanos();
-    while (!log.isOpen()
-        && time.nanos() - beganNanos < OPEN_TIMEOUT.toNanos()
-        && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(PAUSE.toNanos());
-    }
+    log.awaitOpen(OPEN_TIMEOUT);
   }
 
   <T> T read(Function<? super PersonalDataView, ? extends T> reader) {

@@ -95,6 +95,7 @@ public final class IdempotencyCache {
   private final TimeSource time;
   private final Shard catalogue;
   private final Keyring keyring;
+  private final PersonalFields personalFields;
 
   public IdempotencyCache(
       ShardRouter shards,
@@ -102,7 +103,9 @@ public final class IdempotencyCache {
       CommandDispatcher dispatcher,
       TimeSource time,
       CellMoves moves,
-      Keyring keyring) {
+      Keyring keyring,
+      PersonalFields personalFields) {
+    this.personalFields = personalFields;
     this.keyring = keyring;
     this.moves = moves;
     this.shards = shards;
@@ -174,8 +177,7 @@ public final class IdempotencyCache {
               // A body that cannot be digested is for the endpoint to refuse.
               () ->
                   exchange.body().isReadable(route.maxBodyBytes())
-                      ? lookUp(
-                          exchange, caller, shardFor(exchange, route), eventOf(exchange, route))
+                      ? lookUp(exchange, caller, route)
                       : Lookup.BYPASS,
               lookup -> {
                 if (lookup.first != null) {
@@ -202,8 +204,10 @@ public final class IdempotencyCache {
     return event == null ? catalogue : event.shard();
   }
 
-  private Lookup lookUp(Exchange exchange, Credential caller, Shard shard, String event)
+  private Lookup lookUp(Exchange exchange, Credential caller, Route route)
       throws IOException, GeneralSecurityException, InterruptedException {
+    Shard shard = shardFor(exchange, route);
+    String event = eventOf(exchange, route);
     boolean current = catchUp(shard);
     String group = EventDirectory.groupOf(EventDirectory.keyOf(event));
     RequestFingerprint keys = exchange.keys().fingerprint();
@@ -224,6 +228,9 @@ public final class IdempotencyCache {
     }
     boolean writable =
         current && VersionedFeature.DOCUMENTS.isEnabledAt(shard.read(ShardView::behaviourVersion));
+    if (first != null && route.replay() == Replay.CACHED) {
+      first = personalFields.refill(route, first, exchange);
+    }
     return new Lookup(first, writable ? slots.getFirst() : null);
   }
 
@@ -275,7 +282,9 @@ public final class IdempotencyCache {
   private ApiResponse store(Slot slot, Route route, ApiResponse response)
       throws IOException, GeneralSecurityException, InterruptedException {
     ApiResponse kept =
-        route.replay() == Replay.CACHED ? response : ApiResponse.empty(response.status());
+        route.replay() == Replay.CACHED
+            ? withoutPersonalData(route, response)
+            : ApiResponse.empty(response.status());
     byte[] encrypted = EncryptedResponse.encrypt(kept, slot.secret.toArray());
     try {
       // Somebody who has a backup may guess a request and its idempotency key.
@@ -288,6 +297,14 @@ public final class IdempotencyCache {
       LOG.warn("The response of {} was not cached: {}", route.template(), e.getMessage());
     }
     return response;
+  }
+
+  /** An earlier release would replay an order without its metadata. */
+  private ApiResponse withoutPersonalData(Route route, ApiResponse response) {
+    return VersionedFeature.RETENTION_REVIEW.isEnabledAt(
+            catalogue.read(ShardView::behaviourVersion))
+        ? personalFields.remove(route, response)
+        : response;
   }
 
   private static ApiResponse markReplayed(ApiResponse first) {

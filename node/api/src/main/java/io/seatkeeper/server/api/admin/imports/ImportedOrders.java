@@ -4,7 +4,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.replication.storage.NodeIdentity;
-import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
+import io.seatkeeper.server.api.shop.buyers.ErasedRecords;
 import io.seatkeeper.server.ticketing.personaldata.Erasure;
 import io.seatkeeper.server.ticketing.personaldata.KeptInvoice;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -19,9 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Repeats the erasures that other backups record, and the restored one lacks (ADR 0081). Record
@@ -83,10 +81,15 @@ public final class LaterErasures {
   private static int repeat(OfflineCluster cluster, Source source) throws IOException {
     Map<Name, PersonalDataRecord> restored = byName(cluster.personalData());
     List<PersonalDataRecord> traces =
-        source.traces.stream().filter(trace -> isLater(trace, restored.get(trace.name()))).toList();
+        source.traces.stream()
+            .filter(trace -> Erasure.KIND.parse(trace).isLaterThan(restored.get(trace.name())))
+            .toList();
     Set<Name> named = traces.stream().map(LaterErasures::erasedName).collect(Collectors.toSet());
-    Set<Name> erased = new TreeSet<>(restored.keySet());
-    erased.removeIf(name -> !named.contains(name) && !named.contains(confirmedName(name)));
+    List<Name> erased =
+        ErasedRecords.among(restored.values(), named).stream()
+            .map(PersonalDataRecord::name)
+            .sorted()
+            .toList();
     if (erased.isEmpty() && Collections.disjoint(source.buyers, restored.keySet())) {
       return 0;
     }
@@ -110,22 +113,8 @@ public final class LaterErasures {
     return erased.size();
   }
 
-  /** Without a later trace, the restored record was stored after the erasure. */
-  private static boolean isLater(PersonalDataRecord trace, @Nullable PersonalDataRecord known) {
-    return known == null
-        || Erasure.KIND.parse(known).atWallMillis() < Erasure.KIND.parse(trace).atWallMillis();
-  }
-
   private static Name erasedName(PersonalDataRecord trace) {
-    Erasure erasure = Erasure.KIND.parse(trace);
-    return new Name(trace.workspace(), erasure.kind(), erasure.key());
-  }
-
-  /** A consent that was pending in the backup has had another name since. */
-  private static Name confirmedName(Name name) {
-    return name.kind().equals(MarketingConsents.KIND.name())
-        ? new Name(name.workspace(), name.kind(), MarketingConsents.confirmedKey(name.key()))
-        : name;
+    return Erasure.KIND.parse(trace).erasedName(trace.workspace());
   }
 
   private static void copy(OfflineCluster cluster, PersonalDataRecord record) throws IOException {

@@ -3,12 +3,19 @@ package io.seatkeeper.server.api.shop.baskets;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.inventory.wiring.HomeCalls;
+import io.seatkeeper.server.api.shop.baskets.BasketMessages.Member;
+import io.seatkeeper.server.api.shop.baskets.BasketMessages.Requester;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderOpener;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.exchange.Exchange;
+import java.util.List;
 
 /** The routes for baskets. */
 public final class BasketsFeature extends ApiFeature {
+
+  private final BasketService baskets;
 
   public BasketsFeature(
       ApiContext context,
@@ -16,7 +23,7 @@ public final class BasketsFeature extends ApiFeature {
       OrderOperations orderOperations,
       OrderOpener opener) {
     HomeCalls calls = new HomeCalls(context.cells(), context.homes());
-    BasketService baskets =
+    baskets =
         new BasketService(
             calls,
             new LocalBasketOrders(
@@ -31,5 +38,12 @@ public final class BasketsFeature extends ApiFeature {
                 calls,
                 context.dispatcher())
             .routes());
+  }
+
+  /** The orders of the basket that a request's path names. */
+  public List<Order> ordersOf(Exchange exchange) throws InterruptedException {
+    return baskets.findCurrent(Requester.of(exchange), exchange.param("basket")).stream()
+        .map(Member::body)
+        .toList();
   }
 }

@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderBodies;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -65,6 +66,7 @@ public final class BuyerEndpoints {
 
   private final MailGuard mailGuard;
   private final OrderService orders;
+  private final OrderAccess orderAccess;
   private final PersonalDataStore personalData;
   private final ReceiptRecipientStore recipients;
   private final BuyerRetentionPolicy retention;
@@ -89,6 +91,7 @@ public final class BuyerEndpoints {
     this.reissuer = reissuer;
     this.erasure = erasure;
     this.orders = orders;
+    this.orderAccess = new OrderAccess(orders);
     this.personalData = personalData;
     this.retention = retention;
     this.notifications = notifications;
@@ -162,7 +165,7 @@ public final class BuyerEndpoints {
     Credential credential = exchange.credentialOrNull();
     try {
       EventMetadata event = orders.findEvent(exchange, order);
-      orders.authorise(event, order, exchange, key);
+      orderAccess.authorise(event, order, exchange, key);
       return BuyerLocation.of(event);
     } catch (ProblemException e) {
       String event = EventDirectory.keyOf(name);
@@ -185,33 +188,17 @@ public final class BuyerEndpoints {
     NewBuyer body = exchange.body(NewBuyer.class);
     String order = OrderEndpoints.pathReference(exchange);
     EventMetadata event = orders.findEvent(exchange, order);
-    orders.authorise(event, order, exchange.credential(), body.key());
+    orderAccess.authorise(event, order, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
     int generation = orders.find(event, order).order().link().generation();
     update(exchange, event, order, body);
     KeptBuyer buyer = readBuyer(exchange, BuyerLocation.of(event), order);
     LoadedOrder now = orders.find(event, order);
-    return ApiResponse.json(
-        200,
-        now.order().link().generation() == generation
-            ? buyer
-            : withNewLink(buyer, now.toBody(exchange, false)));
-  }
-
-  private static KeptBuyer withNewLink(KeptBuyer buyer, OrderBodies.Order order) {
-    return new KeptBuyer(
-        buyer.event(),
-        buyer.order(),
-        buyer.name(),
-        buyer.mail(),
-        buyer.language(),
-        buyer.keptUntil(),
-        buyer.mails(),
-        buyer.checkout(),
-        buyer.marketingConsentAt(),
-        null,
-        order.key(),
-        order.url());
+    if (now.order().link().generation() == generation) {
+      return ApiResponse.json(200, buyer);
+    }
+    OrderBodies.Order reissued = now.toBody(exchange, false);
+    return ApiResponse.json(200, buyer.withLink(reissued.key(), reissued.url()));
   }
 
   /** Stores an authorised caller's details, which can also come with a payment. */
@@ -355,11 +342,10 @@ public final class BuyerEndpoints {
     boolean shop = credential != null && credential.secret() && notifications.isMailEnabled();
     StoredBuyer kept = personalData.buyer(location.workspace, location.group, order);
     if (kept == null) {
-      return new KeptBuyer(
-          location.event, order, "", "", "", null, null, null, null, null, null, null);
+      return KeptBuyer.none(location.event, order);
     }
     // The record is ahead of the order during a reissue.
-    OrderService.requireGeneration(location.group, order, kept.buyer().linkGeneration());
+    OrderAccess.requireGeneration(location.group, order, kept.buyer().linkGeneration());
     return toBuyerBody(location.workspace, kept, shop);
   }
 
@@ -367,36 +353,15 @@ public final class BuyerEndpoints {
     Buyer buyer = kept.buyer();
     LoadedOrder order =
         buyer.bought() ? null : orders.findIfReadable(workspace, buyer.event(), buyer.order());
-    return new KeptBuyer(
-        buyer.event(),
-        buyer.order(),
-        buyer.name(),
-        buyer.mail(),
-        buyer.language(),
+    return KeptBuyer.of(
+        buyer,
         formatExpiry(retention.erasedByWallMillis(kept, order)),
         shop ? buyer.mails() : null,
-        buyer.checkout(),
-        consents.givenAt(workspace, kept.group(), buyer.order()),
-        null,
-        null,
-        null);
+        consents.givenAt(workspace, kept.group(), buyer.order()));
   }
 
   private static KeptBuyer toRecipientBody(StoredBuyer kept) {
-    Buyer person = kept.buyer();
-    return new KeptBuyer(
-        person.event(),
-        person.order(),
-        person.name(),
-        person.mail(),
-        person.language(),
-        formatExpiry(kept.endsWallMillis()),
-        null,
-        null,
-        null,
-        true,
-        null,
-        null);
+    return KeptBuyer.ofRecipient(kept.buyer(), formatExpiry(kept.endsWallMillis()));
   }
 
   /** Returns the end of a retention period in ISO 8601; null if it never ends. */

@@ -66,7 +66,7 @@ public final class BuyerRetentionTask {
   private final CheckoutGuard checkoutGuard;
   private final OpenClaims claims;
   private final InvoiceRetention invoices;
-  private final ShorterRetention shorter;
+  private final EventRecordRetention eventRecords;
   private final Map<String, Checkpoint> checkpoints = new HashMap<>();
   private @Nullable Cursor documentCursor;
   private long phaseChanges;
@@ -83,7 +83,7 @@ public final class BuyerRetentionTask {
       CheckoutGuard checkoutGuard,
       OpenClaims claims,
       InvoiceRetention invoices,
-      ShorterRetention shorter,
+      EventRecordRetention eventRecords,
       TimeSource time,
       CellMoves moves,
       BackgroundBudget budget) {
@@ -96,13 +96,27 @@ public final class BuyerRetentionTask {
     this.checkoutGuard = checkoutGuard;
     this.claims = claims;
     this.invoices = invoices;
-    this.shorter = shorter;
+    this.eventRecords = eventRecords;
     this.time = time;
     this.recipients = new ReceiptRecipientStore(personalData);
   }
 
   public ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "buyer-upkeep", this::runRound);
+    return PeriodicTask.onceReadyThenEvery(
+        scheduler,
+        INTERVAL_MILLIS,
+        "buyer-upkeep",
+        personalData::isOpen,
+        this::resume,
+        this::runRound);
+  }
+
+  /** The cluster may have stopped before it had applied a new rule. */
+  private void resume() throws InterruptedException {
+    if (shards.catalogue().read(ShardView::workspaces).stream()
+        .anyMatch(each -> retention.ruleChangedWallMillis(each.workspace()) > 0)) {
+      runRound();
+    }
   }
 
   private void runRound() throws InterruptedException {
@@ -144,14 +158,19 @@ public final class BuyerRetentionTask {
     long revision = before == null || !before.rule.equals(now.rule) ? 0 : before.revision;
     if (revision == 0) {
       applyInBatches(
-          Stream.concat(invoices.followRule(workspace), shorter.followRule(workspace)).toList());
+          Stream.concat(invoices.followRule(workspace), eventRecords.followRule(workspace))
+              .toList());
     }
-    Set<String> events = new TreeSet<>(personalData.index().eventsStoredAfter(workspace, revision));
+    Set<String> events = new TreeSet<>();
     for (DocumentKey key : changed) {
       if (key.workspace().equals(workspace) && EventDetailsStore.KIND.matches(key.name())) {
         events.add(EventDetailsStore.KIND.stripPrefix(key.name()));
       }
     }
+    if (!events.isEmpty()) {
+      applyInBatches(eventRecords.followDates(workspace).toList());
+    }
+    events.addAll(personalData.index().eventsStoredAfter(workspace, revision));
     boolean complete = true;
     for (String event : events) {
       try {
@@ -180,7 +199,9 @@ public final class BuyerRetentionTask {
   private Optional<PersonalDataChange> followOrder(String workspace, StoredBuyer kept) {
     LoadedOrder found = orders.findOrNull(workspace, kept.buyer().event(), kept.buyer().order());
     if (found != null && found.isBought()) {
-      return Optional.of(retainUntil(workspace, kept, retention.endWallMillis(found, true)));
+      // Shortening is left to the event's update, which knows when the day of grace began.
+      long end = Math.max(kept.endsWallMillis(), retention.endWallMillis(found, true));
+      return Optional.of(retainUntil(workspace, kept, end));
     }
     if (retention.erasedByWallMillis(kept, found) == kept.endsWallMillis()
         || (found != null && found.order().state() == OrderState.OPEN)) {
@@ -205,7 +226,7 @@ public final class BuyerRetentionTask {
       return;
     }
     // The review keeps those whose order has a claim, or tickets for another date.
-    long latest = shorter.latestEnd(workspace, event);
+    long latest = eventRecords.latestEnd(workspace, event);
     if (latest != Long.MAX_VALUE && personalData.isReviewing()) {
       PersonalDataIndex.EventRecords later =
           personalData.index().expiringOutside(workspace, event, 0, latest);
@@ -232,10 +253,11 @@ public final class BuyerRetentionTask {
     for (String reference : ordersWithOtherDates(workspace, event)) {
       Optional.ofNullable(personalData.buyer(workspace, group, reference)).ifPresent(buyers::add);
     }
+    long changed = retention.changedWallMillis(workspace, List.of(event));
     List<PersonalDataChange> moved = new ArrayList<>();
     for (StoredBuyer kept : buyers) {
       LoadedOrder order = orders.findOrNull(workspace, event, kept.buyer().order());
-      long end = retentionEndMillis(order, endMillis, kept.endsWallMillis());
+      long end = retentionEndMillis(order, endMillis, kept.endsWallMillis(), changed);
       if (kept.buyer().bought() && Math.abs(end - kept.endsWallMillis()) > TOLERANCE_MILLIS) {
         if (order != null) {
           checkoutGuard.renewRetention(order);
@@ -249,7 +271,8 @@ public final class BuyerRetentionTask {
           retentionEndMillis(
               orders.findOrNull(workspace, event, found.recipient().order()),
               endMillis,
-              found.endsWallMillis());
+              found.endsWallMillis(),
+              changed);
       if (end != found.endsWallMillis()) {
         recipients.retainUntil(workspace, found, end);
       }
@@ -278,7 +301,8 @@ public final class BuyerRetentionTask {
    * Returns the end of retention for the last of an order's events. An event that has no date
    * leaves the stored end unchanged, and an order's claims keep it from being shortened.
    */
-  private long retentionEndMillis(@Nullable LoadedOrder order, long eventEnd, long stored) {
+  private long retentionEndMillis(
+      @Nullable LoadedOrder order, long eventEnd, long stored, long eventChanged) {
     long end =
         order == null
             ? eventEnd
@@ -295,7 +319,11 @@ public final class BuyerRetentionTask {
                 order.event().group(),
                 order.order().reference(),
                 order.order());
-    return retention.withGrace(Math.max(end, Math.min(stored, claimed)), stored);
+    long changed =
+        order == null || order.order().events().size() == 1
+            ? eventChanged
+            : retention.changedWallMillis(order.event().workspace(), order.eventKeys());
+    return retention.withGrace(Math.max(end, Math.min(stored, claimed)), stored, changed);
   }
 
   private static PersonalDataChange retainUntil(

@@ -47,6 +47,12 @@ public final class BuyersFeature extends ApiFeature {
             ::start);
     InvoiceRetention invoices =
         new InvoiceRetention(personalData, retention, context.orderIndex(), context.archive());
+    if (!context.cells().isStandalone()) {
+      schedule(
+          new CellErasures(
+                  context.cells(), context.catalogue(), personalData, invoices, context.time())
+              ::start);
+    }
     OpenClaims claims =
         new OpenClaims(retention, disputes, context.restores().laterSales(), context.time());
     BuyerEndpoints buyers =
@@ -79,7 +85,7 @@ public final class BuyersFeature extends ApiFeature {
                 checkoutGuard,
                 claims,
                 invoices,
-                new ShorterRetention(
+                new EventRecordRetention(
                     personalData, retention, context.events(), context.archive(), context.time()),
                 context.time(),
                 context.cells().moves(),
@@ -93,6 +99,7 @@ public final class BuyersFeature extends ApiFeature {
                 retention,
                 claims,
                 invoices,
+                checkoutGuard,
                 context.background(),
                 context.time())
             ::start);

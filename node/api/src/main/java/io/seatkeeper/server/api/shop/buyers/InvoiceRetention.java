@@ -81,12 +81,15 @@ record InvoiceRetention(
   /** The changes that apply the workspace's period to the invoices that are kept already. */
   Stream<PersonalDataChange> followRule(String workspace) {
     int years = retention.invoiceYears(workspace);
+    long changed = retention.ruleChangedWallMillis(workspace);
     return personalData.scan(workspace, KeptInvoice.KIND, "").stream()
         .flatMap(
             record -> {
               long end =
                   retention.withGrace(
-                      KeptInvoice.KIND.parse(record).endWallMillis(years), record.endsWallMillis());
+                      KeptInvoice.KIND.parse(record).endWallMillis(years),
+                      record.endsWallMillis(),
+                      changed);
               return end == record.endsWallMillis() || personalData.fences().isFenced(record)
                   ? Stream.empty()
                   : Stream.of(record.retainUntil(end));

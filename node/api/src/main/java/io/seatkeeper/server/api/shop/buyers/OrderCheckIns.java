@@ -4,7 +4,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.DoorNote;
-import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
+import io.seatkeeper.server.api.shop.orders.OrderAccess.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;

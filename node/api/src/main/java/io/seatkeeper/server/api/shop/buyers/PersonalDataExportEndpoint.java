@@ -11,8 +11,9 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.MadePayment;
 import io.seatkeeper.server.api.shop.buyers.PersonExportBodies.PersonsOrder;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
+import io.seatkeeper.server.api.shop.orders.OrderAccess.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
 import io.seatkeeper.server.cell.CellResponses;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -44,6 +45,7 @@ public final class PersonalDataExportEndpoint {
 
   private final PersonalDataStore personalData;
   private final OrderService orders;
+  private final OrderAccess orderAccess;
   private final ReceiptService receipts;
   private final OrderCheckIns checkIns;
 
@@ -54,6 +56,7 @@ public final class PersonalDataExportEndpoint {
       OrderCheckIns checkIns) {
     this.personalData = personalData;
     this.orders = orders;
+    this.orderAccess = new OrderAccess(orders);
     this.receipts = receipts;
     this.checkIns = checkIns;
   }
@@ -122,7 +125,8 @@ public final class PersonalDataExportEndpoint {
   private @Nullable PersonsOrder exportOrder(Exchange exchange, OrderName name) {
     AuthorisedOrder shown;
     try {
-      shown = orders.findAuthorised(name.event(), name.reference(), exchange.credential(), null);
+      shown =
+          orderAccess.findAuthorised(name.event(), name.reference(), exchange.credential(), null);
     } catch (ProblemException e) {
       if (e.problem().status() == NOT_FOUND) {
         return null;

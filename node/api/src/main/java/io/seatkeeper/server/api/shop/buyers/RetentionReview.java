@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.shop.buyers;
 
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView.OrderKey;
 import io.seatkeeper.replication.ShardRouter;
@@ -14,6 +13,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.index.OrderIndex.LocatedOrder;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -52,6 +52,7 @@ final class RetentionReview {
   private final BuyerRetentionPolicy retention;
   private final OpenClaims claims;
   private final InvoiceRetention invoices;
+  private final CheckoutGuard checkoutGuard;
   private final BackgroundBudget budget;
   private final TimeSource time;
   private int skippedRounds;
@@ -71,6 +72,7 @@ final class RetentionReview {
       BuyerRetentionPolicy retention,
       OpenClaims claims,
       InvoiceRetention invoices,
+      CheckoutGuard checkoutGuard,
       BackgroundBudget budget,
       TimeSource time) {
     this.shards = shards;
@@ -79,12 +81,19 @@ final class RetentionReview {
     this.retention = retention;
     this.claims = claims;
     this.invoices = invoices;
+    this.checkoutGuard = checkoutGuard;
     this.budget = budget;
     this.time = time;
   }
 
   ScheduledTask start(Scheduler scheduler) {
-    return PeriodicTask.every(scheduler, INTERVAL_MILLIS, "retention-review", this::runRound);
+    return PeriodicTask.onceReadyThenEvery(
+        scheduler,
+        INTERVAL_MILLIS,
+        "retention-review",
+        personalData::isOpen,
+        this::runRound,
+        this::runRound);
   }
 
   private void runRound() throws InterruptedException {
@@ -140,13 +149,19 @@ final class RetentionReview {
           .toList();
     }
     return Stream.concat(
-            records.stream()
+            Stream.concat(records.stream(), purchasesOf(due, records.getFirst()).stream())
                 .map(
                     record ->
                         PersonalDataChange.erase(
                             due.workspace, record.kind(), record.key(), record.revision())),
             invoices.keepAmong(records).stream())
         .toList();
+  }
+
+  /** The purchase limit's records have the buyer's address, and may have a later end. */
+  private List<PersonalDataRecord> purchasesOf(DueOrder due, PersonalDataRecord first) {
+    String mail = Objects.requireNonNullElse(PersonalDataStore.subjectOf(first).mail(), "");
+    return checkoutGuard.purchaseRecords(due.workspace, due.reference, mail);
   }
 
   /**
@@ -174,17 +189,7 @@ final class RetentionReview {
           ? retention.endWallMillis(due.workspace, due.event, false)
           : 0;
     }
-    List<String> events =
-        found
-            .shard()
-            .read(
-                view ->
-                    order.lines().stream()
-                        .flatMap(line -> Stream.ofNullable(view.event(line.event())))
-                        .map(EventView::key)
-                        .distinct()
-                        .toList());
-    return events.stream()
+    return LoadedOrder.eventKeys(found.shard(), order).stream()
         .flatMap(event -> Stream.ofNullable(retention.retentionEnd(due.workspace, event)))
         .mapToLong(Instant::toEpochMilli)
         .max()

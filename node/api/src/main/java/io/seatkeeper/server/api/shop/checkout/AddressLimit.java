@@ -19,6 +19,7 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.personaldata.Erasure;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class AddressLimit implements MoveParticipant {
 
   public static final PersonalDataKind<Purchase> KIND =
       new PersonalDataKind<>(
-          "purchase",
+          Erasure.PURCHASE,
           Purchase.class,
           (_, content) -> Json.lenientType(Purchase.class).fromJson(content.toArray()).group,
           Location.CELL,
@@ -194,8 +195,7 @@ public final class AddressLimit implements MoveParticipant {
   }
 
   /** Searches by address, because the order or its limit may be gone. */
-  private List<PersonalDataRecord> purchaseRecords(
-      String workspace, String reference, String mail) {
+  List<PersonalDataRecord> purchaseRecords(String workspace, String reference, String mail) {
     return mail.isEmpty()
         ? List.of()
         : personalData.index().recordsWithAddress(workspace, mail).stream()

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.checkout;
 
 import io.seatkeeper.core.command.RequestKey;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutQuestion;
@@ -203,6 +204,12 @@ public final class CheckoutGuard {
   public void erasePurchases(String workspace, String reference, String mail)
       throws InterruptedException {
     limit.erasePurchases(workspace, reference, limit.countedAddress(workspace, reference, mail));
+  }
+
+  /** The records by which an order counts towards an address. */
+  public List<PersonalDataRecord> purchaseRecords(String workspace, String reference, String mail) {
+    return limit.purchaseRecords(
+        workspace, reference, limit.countedAddress(workspace, reference, mail));
   }
 
   private @Nullable Buyer buyerOf(LoadedOrder order) {

@@ -7,8 +7,9 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
+import io.seatkeeper.server.api.shop.orders.OrderAccess.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.tickets.OrderLinks;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -47,6 +48,7 @@ public final class OrderLinkRecovery {
   private final TimeSource time;
   private final ShardRouter shards;
   private final OrderService orders;
+  private final OrderAccess orderAccess;
   private final PersonalDataStore personalData;
   private final MailOutbox outbox;
   private final ContactMails contacts;
@@ -64,6 +66,7 @@ public final class OrderLinkRecovery {
       TimeSource time) {
     this.shards = shards;
     this.orders = orders;
+    this.orderAccess = new OrderAccess(orders);
     this.personalData = personalData;
     this.outbox = outbox;
     this.contacts = contacts;
@@ -154,7 +157,7 @@ public final class OrderLinkRecovery {
   private Optional<RecoveredOrder> findBoughtOrder(String workspace, StoredBuyer kept) {
     Buyer buyer = kept.buyer();
     try {
-      AuthorisedOrder shown = orders.findForBuyer(workspace, buyer.event(), buyer.order());
+      AuthorisedOrder shown = orderAccess.findForBuyer(workspace, buyer.event(), buyer.order());
       return isBought(shown.order().state(), buyer)
           ? Optional.of(new RecoveredOrder(kept, shown))
           : Optional.empty();

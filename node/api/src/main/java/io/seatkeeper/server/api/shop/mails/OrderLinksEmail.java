@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery.RecoveredOrder;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
-import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.mail.EmailBody;
 import io.seatkeeper.server.mail.EmailMessage;
@@ -64,7 +64,7 @@ public final class OrderLinksEmail {
   }
 
   private void addOrderLink(EmailBody body, RecoveredOrder lost, EmailTexts emailTexts) {
-    OrderService.AuthorisedOrder shown = lost.access();
+    OrderAccess.AuthorisedOrder shown = lost.access();
     Order order =
         shown
             .mapper()

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -37,9 +38,16 @@ public final class BuyerRetentionPolicy {
   private static final int DEFAULT_INVOICE_YEARS = 10;
   private static final String KEY = "keep";
 
+  private static final PersonalDataKind<StoredRule> STORED_RULE =
+      PersonalDataStore.RULES.withType(StoredRule.class);
+
   private final TimeSource time;
   private final PersonalDataStore personalData;
   private final EventDetailsStore eventDetails;
+
+  /** A {@link KeepingRule} with the time at which it was set. */
+  @io.avaje.jsonb.Json
+  record StoredRule(int days, @Nullable Integer invoiceYears, @Nullable Long changedWallMillis) {}
 
   public BuyerRetentionPolicy(
       PersonalDataStore personalData, EventDetailsStore eventDetails, TimeSource time) {
@@ -69,9 +77,32 @@ public final class BuyerRetentionPolicy {
     return fromWallMillis + Duration.ofDays(rule(workspace).days()).toMillis();
   }
 
-  /** The end that replaces a stored one. It is never brought closer than a day from now. */
-  public long withGrace(long endWallMillis, long storedWallMillis) {
-    return Math.max(endWallMillis, Math.min(storedWallMillis, time.millis() + GRACE.toMillis()));
+  /** When the rule was last set; 0 if never, and now if an earlier release has set it. */
+  public long ruleChangedWallMillis(String workspace) {
+    PersonalDataRecord record = personalData.record(workspace, STORED_RULE, KEY);
+    return record == null
+        ? 0
+        : Objects.requireNonNullElse(STORED_RULE.parse(record).changedWallMillis, time.millis());
+  }
+
+  /** The last change of the rule or of some events' details, from which the day of grace counts. */
+  public long changedWallMillis(String workspace, List<String> events) {
+    return events.stream()
+        .mapToLong(event -> eventDetails.get(workspace, event).storedWallMillis())
+        .reduce(ruleChangedWallMillis(workspace), Math::max);
+  }
+
+  /**
+   * The end that replaces a stored one. It is never brought closer than a day after the change, and
+   * a record's last day is not cut short.
+   */
+  public long withGrace(long endWallMillis, long storedWallMillis, long changedWallMillis) {
+    long now = time.millis();
+    return Math.max(
+        endWallMillis,
+        storedWallMillis <= now + GRACE.toMillis()
+            ? storedWallMillis
+            : Math.min(changedWallMillis, now) + GRACE.toMillis());
   }
 
   /** Stores a rule, and returns it with the values that it leaves unchanged. */
@@ -82,11 +113,11 @@ public final class BuyerRetentionPolicy {
             : change;
     personalData.store(
         workspace,
-        PersonalDataStore.RULES,
+        STORED_RULE,
         KEY,
         PersonalDataChange.ANY_REVISION,
         Long.MAX_VALUE,
-        rule);
+        new StoredRule(rule.days(), rule.invoiceYears(), time.millis()));
     return rule;
   }
 

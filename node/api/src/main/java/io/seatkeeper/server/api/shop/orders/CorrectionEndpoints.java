@@ -40,12 +40,14 @@ public final class CorrectionEndpoints {
   private static final Logger LOG = LoggerFactory.getLogger(CorrectionEndpoints.class);
 
   private final OrderService orderService;
+  private final OrderAccess orderAccess;
   private final OrderOperations operations;
   private final BuyerRetentionPolicy retention;
 
   CorrectionEndpoints(
       OrderService orderService, OrderOperations operations, BuyerRetentionPolicy retention) {
     this.orderService = orderService;
+    this.orderAccess = new OrderAccess(orderService);
     this.operations = operations;
     this.retention = retention;
   }
@@ -70,7 +72,7 @@ public final class CorrectionEndpoints {
     Shown body = exchange.body(Shown.class);
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
-    orderService.authorise(metadata, reference, exchange.credential(), body.key());
+    orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     operations.cancel(
         orderService.find(metadata, reference), exchange.keys().requestKey(metadata.group(), null));
     return refundAndRespond(exchange, orderService.find(metadata, reference));
@@ -90,7 +92,7 @@ public final class CorrectionEndpoints {
     Correction body = exchange.body(Correction.class);
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
-    orderService.authorise(metadata, reference, exchange.credential(), null);
+    orderAccess.authorise(metadata, reference, exchange.credential(), null);
     LabelResolver labels = new LabelResolver(metadata, exchange.credential());
     List<OrderItem> returned = new ArrayList<>();
     for (ReturnedPlace place : orEmpty(body.returned())) {

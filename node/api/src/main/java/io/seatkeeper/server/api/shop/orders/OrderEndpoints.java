@@ -39,6 +39,7 @@ public final class OrderEndpoints {
   private static final Duration RETURN_TOKEN_GRACE = Duration.ofHours(1);
 
   private final OrderService orderService;
+  private final OrderAccess orderAccess;
   private final OrderOpener opener;
   private final OrderOperations operations;
   private final PaymentQueueStatus paymentQueueStatus;
@@ -49,6 +50,7 @@ public final class OrderEndpoints {
       OrderOperations operations,
       PaymentQueueStatus paymentQueueStatus) {
     this.orderService = orderService;
+    this.orderAccess = new OrderAccess(orderService);
     this.opener = opener;
     this.operations = operations;
     this.paymentQueueStatus = paymentQueueStatus;
@@ -104,7 +106,7 @@ public final class OrderEndpoints {
 
   private ApiResponse read(Exchange exchange) {
     String reference = pathReference(exchange);
-    Order order = orderService.readOrderBody(exchange, reference);
+    Order order = orderAccess.readOrderBody(exchange, reference);
     operations.refreshPayment(order);
     return ApiResponse.json(200, paymentQueueStatus.withPosition(exchange.param("event"), order));
   }
@@ -114,7 +116,7 @@ public final class OrderEndpoints {
     String token = exchange.linkKey();
     Order order =
         token == null
-            ? orderService.readOrderBody(exchange, reference)
+            ? orderAccess.readOrderBody(exchange, reference)
             : findByReturnToken(exchange, reference, token).toBody(exchange, false);
     operations.refreshPayment(order);
     return ApiResponse.json(
@@ -146,7 +148,7 @@ public final class OrderEndpoints {
     Shown body = exchange.body(Shown.class);
     String reference = pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
-    boolean secret = orderService.authorise(metadata, reference, exchange.credential(), body.key());
+    boolean secret = orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     if (!secret) {
       OrderState state = orderService.findLatest(metadata, reference).order().state();
       if (state != OrderState.OPEN && state != OrderState.CANCELLED) {
@@ -164,7 +166,7 @@ public final class OrderEndpoints {
     Shown body = exchange.body(Shown.class);
     String reference = pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
-    orderService.authorise(metadata, reference, exchange.credential(), body.key());
+    orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     OrderService.LoadedOrder found = orderService.findLatest(metadata, reference);
     if (OfflinePayment.deferredOf(found.order()) == null) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, found.order().state().name())

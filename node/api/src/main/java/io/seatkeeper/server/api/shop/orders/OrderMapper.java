@@ -12,6 +12,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.AwaitedPayment;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Corrected;

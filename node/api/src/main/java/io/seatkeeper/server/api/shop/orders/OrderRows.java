@@ -5,6 +5,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.export.StreamedRows;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.TableRows;
+import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.auth.Secret;

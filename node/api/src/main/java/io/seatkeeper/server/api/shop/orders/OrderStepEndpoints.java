@@ -37,10 +37,12 @@ import org.jspecify.annotations.Nullable;
 public final class OrderStepEndpoints {
 
   private final OrderService orderService;
+  private final OrderAccess orderAccess;
   private final OrderOperations operations;
 
   OrderStepEndpoints(OrderService orderService, OrderOperations operations) {
     this.orderService = orderService;
+    this.orderAccess = new OrderAccess(orderService);
     this.operations = operations;
   }
 
@@ -128,7 +130,7 @@ public final class OrderStepEndpoints {
       throws InterruptedException {
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
-    orderService.authorise(
+    orderAccess.authorise(
         metadata,
         reference,
         exchange.credential(),
@@ -145,7 +147,7 @@ public final class OrderStepEndpoints {
   private ApiResponse readRefundStatus(Exchange exchange) throws InterruptedException {
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata event = orderService.findEvent(exchange, reference);
-    orderService.authorise(event, reference, exchange.credential(), null);
+    orderAccess.authorise(event, reference, exchange.credential(), null);
     RefundProgress progress = operations.refundProgress(orderService.find(event, reference));
     RefundObstacle obstacle = progress.obstacle();
     return ApiResponse.json(

@@ -16,6 +16,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.NewPayment;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.PaymentLine;
@@ -54,6 +55,7 @@ public final class PaymentEndpoints {
   private static final long TIMEOUT_MILLIS = 5_000;
 
   private final OrderService orderService;
+  private final OrderAccess orderAccess;
   private final PaymentProcessor payments;
   private final Providers providers;
   private final PaymentMethods methods;
@@ -71,6 +73,7 @@ public final class PaymentEndpoints {
       CheckoutGuard checkout,
       ResalePolicy resale) {
     this.orderService = orderService;
+    this.orderAccess = new OrderAccess(orderService);
     this.payments = payments;
     this.providers = providers;
     this.methods = methods;
@@ -125,7 +128,7 @@ public final class PaymentEndpoints {
     NewPayment body = exchange.body(NewPayment.class);
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata event = orderService.findEvent(exchange, reference);
-    orderService.authorise(event, reference, exchange.credential(), body.key());
+    orderAccess.authorise(event, reference, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
     OrderService.LoadedOrder found = orderService.find(event, reference);
     Card card = body.card() == null ? null : new Card(body.card().number());
@@ -306,7 +309,7 @@ public final class PaymentEndpoints {
     Shown body = exchange.body(Shown.class);
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata event = orderService.findEvent(exchange, reference);
-    orderService.authorise(event, reference, exchange.credential(), body.key());
+    orderAccess.authorise(event, reference, exchange.credential(), body.key());
     action.run(new OrderName(event.key(), reference));
     OrderService.LoadedOrder found = orderService.find(event, reference);
     return CommandDispatcher.withCausalToken(

@@ -13,6 +13,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.BankTransfer;
@@ -37,6 +38,7 @@ public final class PaymentMethodEndpoints {
 
   private final TimeSource time;
   private final OrderService orderService;
+  private final OrderAccess orderAccess;
   private final PaymentMethods methods;
   private final SellerEndpoints sellers;
   private final Predicate<EventMetadata> requiresMail;
@@ -51,6 +53,7 @@ public final class PaymentMethodEndpoints {
       Predicate<EventMetadata> requiresMail,
       TimeSource time) {
     this.orderService = orderService;
+    this.orderAccess = new OrderAccess(orderService);
     this.methods = methods;
     this.sellers = sellers;
     this.requiresMail = requiresMail;
@@ -139,7 +142,7 @@ public final class PaymentMethodEndpoints {
   private ApiResponse readInstructions(Exchange exchange) {
     String reference = OrderEndpoints.pathReference(exchange);
     EventMetadata metadata = orderService.events().find(exchange);
-    orderService.authorise(metadata, reference, exchange, exchange.linkKey());
+    orderAccess.authorise(metadata, reference, exchange, exchange.linkKey());
     OrderView order = orderService.find(metadata, reference).order();
     OfflinePayment payment =
         order.state() == OrderState.CONFIRMED ? OfflinePayment.deferredOf(order) : null;

@@ -7,9 +7,10 @@ import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
+import io.seatkeeper.server.api.shop.orders.OrderAccess.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.OrderService.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -42,6 +43,7 @@ public final class ReceiptEndpoints {
   private static final int MAX_CORRECTIONS = 1000;
 
   private final OrderService orders;
+  private final OrderAccess orderAccess;
   private final ReceiptService receipts;
   private final PersonalDataStore personalData;
   private final ReceiptRecipientStore recipients;
@@ -55,6 +57,7 @@ public final class ReceiptEndpoints {
       BuyerRetentionPolicy retention,
       PageTexts texts) {
     this.orders = orders;
+    this.orderAccess = new OrderAccess(orders);
     this.receipts = receipts;
     this.personalData = personalData;
     this.recipients = new ReceiptRecipientStore(personalData);
@@ -92,7 +95,7 @@ public final class ReceiptEndpoints {
 
   private Receipts findReceipts(Exchange exchange) {
     return receipts.receiptsOf(
-        orders.findAuthorised(exchange, OrderEndpoints.pathReference(exchange)),
+        orderAccess.findAuthorised(exchange, OrderEndpoints.pathReference(exchange)),
         exchange.buyersOrigin());
   }
 
@@ -129,12 +132,12 @@ public final class ReceiptEndpoints {
     Credential credential = exchange.credentialOrNull();
     if (name.isEmpty() && body.key() == null && credential != null && credential.secret()) {
       // An invoice outlives its event.
-      AuthorisedOrder shown = orders.findAuthorised(exchange, order);
+      AuthorisedOrder shown = orderAccess.findAuthorised(exchange, order);
       recipients.erase(shown.workspace(), shown.order().group(), order);
       return ApiResponse.empty(204);
     }
     EventMetadata metadata = orders.findEvent(exchange, order);
-    boolean secret = orders.authorise(metadata, order, exchange, body.key());
+    boolean secret = orderAccess.authorise(metadata, order, exchange, body.key());
     LoadedOrder found = orders.find(metadata, order);
     if (!secret && recipients.findKept(metadata.workspace(), metadata.group(), order) != null) {
       throw Problem.of(

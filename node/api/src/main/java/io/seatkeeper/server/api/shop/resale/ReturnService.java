@@ -15,7 +15,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
-import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;

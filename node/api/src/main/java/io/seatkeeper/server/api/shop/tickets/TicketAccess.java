@@ -5,7 +5,8 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.order.TicketHistory;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.shop.orders.ExternallyPaidOrders;
+import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.auth.OrderKeys;
@@ -23,10 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TicketAccess {
   private final OrderService orders;
+  private final OrderAccess orderAccess;
   private final ResalePolicy policy;
 
   TicketAccess(OrderService orders, ResalePolicy policy) {
     this.orders = orders;
+    this.orderAccess = new OrderAccess(orders);
     this.policy = policy;
   }
 
@@ -57,12 +60,12 @@ public final class TicketAccess {
       Predicate<OrderKeys.Subject> isKeyOf =
           each -> orders.keysOf(event).isTicketKey(each, subject, key);
       if (transferOf(order, place) == null
-          ? orders.opens(event, reference, isKeyOf)
+          ? orderAccess.opens(event, reference, isKeyOf)
           : isKeyOf.test(OrderKeys.Subject.of(event.group(), reference, order).inGeneration(0))) {
         return Holder.TICKET_KEY;
       }
     }
-    return orders.authorise(event, reference, exchange, key) && key == null
+    return orderAccess.authorise(event, reference, exchange, key) && key == null
         ? Holder.STAFF
         : Holder.ORDER_KEY;
   }

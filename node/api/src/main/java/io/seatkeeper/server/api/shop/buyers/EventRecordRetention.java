@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Applies a shorter retention period to the records that do not follow an order's buyer. */
-record ShorterRetention(
+/** Applies their event's retention period to the records that do not follow an order's buyer. */
+record EventRecordRetention(
     PersonalDataStore personalData,
     BuyerRetentionPolicy retention,
     EventDirectory events,
@@ -34,21 +34,46 @@ record ShorterRetention(
           KeptMetadata.KIND,
           PromoCodeHolderStore.KIND);
 
-  /** The changes for a workspace's records that would outlast their event's period. */
+  /** Those that nothing else extends, once their event is over or archived. */
+  private static final List<PersonalDataKind<?>> EXTENDED =
+      List.of(TicketRecipientStore.KIND, PromoCodeHolderStore.KIND);
+
+  /**
+   * An event's period.
+   *
+   * @param dated false if the end is only an upper bound
+   */
+  private record Period(long end, boolean dated, long changedWallMillis) {
+    static final Period UNKNOWN = new Period(Long.MAX_VALUE, false, 0);
+  }
+
+  /** The changes that apply the workspace's period. */
   Stream<PersonalDataChange> followRule(String workspace) {
-    Map<String, Long> ends = new HashMap<>();
-    return KINDS.stream()
+    return follow(workspace, KINDS);
+  }
+
+  /** The changes after events were rescheduled. Other tasks move the other kinds. */
+  Stream<PersonalDataChange> followDates(String workspace) {
+    return follow(workspace, List.of(PromoCodeHolderStore.KIND));
+  }
+
+  private Stream<PersonalDataChange> follow(String workspace, List<PersonalDataKind<?>> kinds) {
+    Map<String, Period> periods = new HashMap<>();
+    return kinds.stream()
         .flatMap(kind -> personalData.scan(workspace, kind, "").stream())
         .filter(record -> !personalData.fences().isFenced(record))
         .flatMap(
             record -> {
               String event = PersonalDataStore.subjectOf(record).event();
-              long latest =
+              Period period =
                   event == null
-                      ? Long.MAX_VALUE
-                      : ends.computeIfAbsent(event, _ -> latestEnd(workspace, event));
-              long end = retention.withGrace(latest, record.endsWallMillis());
-              return end < record.endsWallMillis()
+                      ? Period.UNKNOWN
+                      : periods.computeIfAbsent(event, _ -> periodOf(workspace, event));
+              long stored = record.endsWallMillis();
+              long end = retention.withGrace(period.end, stored, period.changedWallMillis);
+              boolean mayExtend =
+                  period.dated && EXTENDED.stream().anyMatch(kind -> kind.matches(record));
+              return end < stored || (end > stored && mayExtend)
                   ? Stream.of(record.retainUntil(end))
                   : Stream.empty();
             });
@@ -59,20 +84,27 @@ record ShorterRetention(
    * has lost its date, but is over by now.
    */
   long latestEnd(String workspace, String event) {
+    return periodOf(workspace, event).end;
+  }
+
+  private Period periodOf(String workspace, String event) {
     try {
       Instant end = retention.retentionEnd(workspace, event);
       if (end != null) {
-        return end.toEpochMilli();
+        return new Period(
+            end.toEpochMilli(), true, retention.changedWallMillis(workspace, List.of(event)));
       }
       WorkspaceScope scope = WorkspaceScope.of(workspace);
       boolean purged =
           events.findOrNull(scope, event) == null
               && events.findDeleted(scope, event).isEmpty()
               && !archive.findDeleted(scope, event).isEmpty();
-      return purged ? retention.periodEndWallMillis(workspace, time.millis()) : Long.MAX_VALUE;
+      return purged
+          ? new Period(retention.periodEndWallMillis(workspace, time.millis()), false, 0)
+          : Period.UNKNOWN;
     } catch (ArchiveDamagedException _) {
       // The stored ends apply until the event's date can be read again.
-      return Long.MAX_VALUE;
+      return Period.UNKNOWN;
     }
   }
 }

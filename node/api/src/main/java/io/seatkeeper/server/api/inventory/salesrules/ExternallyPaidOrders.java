@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.shop.orders;
+package io.seatkeeper.server.api.inventory.salesrules;
 
 import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.state.OrderView;

@@ -1,0 +1,104 @@
+package io.seatkeeper.server.api.admin.idempotency;
+
+import io.seatkeeper.server.api.admin.lists.ListImportBodies.BroughtCodes;
+import io.seatkeeper.server.api.shop.baskets.BasketBodies.Basket;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.exchange.ApiResponse;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.route.Content;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps personal data out of cached responses, which no erasure can reach. A replayed order has the
+ * metadata that is stored now. A replayed import shows none of its rows.
+ */
+public final class PersonalFields {
+  private static final String METADATA = "metadata";
+
+  private final OrderService orders;
+  private final BasketOrders baskets;
+
+  /** Finds the orders of the basket that a request names, in any cell. */
+  @FunctionalInterface
+  public interface BasketOrders {
+    List<Order> of(Exchange exchange) throws InterruptedException;
+  }
+
+  public PersonalFields(OrderService orders, BasketOrders baskets) {
+    this.orders = orders;
+    this.baskets = baskets;
+  }
+
+  /** The response to cache. Empty metadata marks the place of an order's own. */
+  ApiResponse remove(Route route, ApiResponse response) {
+    if (returns(route, response, BroughtCodes.class)) {
+      JsonObject body = new JsonObject(response.body());
+      JsonObject preview = body.getJsonObject("preview").put("leftOut", new JsonArray());
+      preview.getJsonObject("list").put("lines", new JsonArray()).remove("values");
+      return withBody(response, body);
+    }
+    JsonObject body = bodyWithOrders(route, response);
+    List<JsonObject> noted = body == null ? List.of() : ordersWithMetadata(body);
+    noted.forEach(order -> order.put(METADATA, new JsonObject()));
+    return body == null || noted.isEmpty() ? response : withBody(response, body);
+  }
+
+  /** The response to replay. Not for event loops. */
+  ApiResponse refill(Route route, ApiResponse cached, Exchange exchange)
+      throws InterruptedException {
+    JsonObject body = bodyWithOrders(route, cached);
+    List<JsonObject> noted = body == null ? List.of() : ordersWithMetadata(body);
+    if (body == null || noted.isEmpty()) {
+      return cached;
+    }
+    List<Order> current =
+        returns(route, cached, Basket.class) ? baskets.of(exchange) : findOrder(body, exchange);
+    for (JsonObject order : noted) {
+      current.stream()
+          .filter(each -> each.order().equals(order.getString("order")))
+          .flatMap(each -> Stream.ofNullable(each.metadata()))
+          .findFirst()
+          .ifPresentOrElse(values -> order.put(METADATA, values), () -> order.remove(METADATA));
+    }
+    return withBody(cached, body);
+  }
+
+  private List<Order> findOrder(JsonObject order, Exchange exchange) {
+    String workspace = exchange.credential().workspace();
+    return Stream.ofNullable(
+            orders.findOrNull(workspace, order.getString("event"), order.getString("order")))
+        .map(found -> found.toBody(exchange, true))
+        .toList();
+  }
+
+  private static @Nullable JsonObject bodyWithOrders(Route route, ApiResponse response) {
+    return returns(route, response, Order.class) || returns(route, response, Basket.class)
+        ? new JsonObject(response.body())
+        : null;
+  }
+
+  private static List<JsonObject> ordersWithMetadata(JsonObject body) {
+    JsonArray ofBasket = body.getJsonArray("orders");
+    return (ofBasket == null
+            ? Stream.of(body)
+            : IntStream.range(0, ofBasket.size()).mapToObj(ofBasket::getJsonObject))
+        .filter(order -> order.containsKey(METADATA))
+        .toList();
+  }
+
+  private static boolean returns(Route route, ApiResponse response, Class<? extends Record> type) {
+    return new Content.OfRecord(type).equals(route.responses().get(response.status()));
+  }
+
+  private static ApiResponse withBody(ApiResponse response, JsonObject body) {
+    return new ApiResponse(
+        response.status(), response.contentType(), body.toBuffer(), response.headers());
+  }
+}

@@ -1,0 +1,211 @@
+package io.seatkeeper.server.api.shop.orders;
+
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.auth.Credential;
+import io.seatkeeper.server.auth.CurrentApiKey;
+import io.seatkeeper.server.auth.OrderKeys;
+import io.seatkeeper.server.exchange.Exchange;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Decides who may see an order: its workspace's secret keys, and whoever has its current link. */
+public record OrderAccess(OrderService orders) {
+
+  /** Authorises access on a route where the API key is optional. */
+  public boolean authorise(
+      EventMetadata event, String reference, Exchange exchange, @Nullable String shown) {
+    return authorise(event, reference, exchange.credentialFor(event.workspace()), shown);
+  }
+
+  /**
+   * Rejects a caller who has neither the workspace's secret key nor the order key.
+   *
+   * @param shown the presented order key; null for none
+   * @return whether the caller has the secret key
+   */
+  public boolean authorise(
+      EventMetadata event,
+      String reference,
+      @Nullable Credential credential,
+      @Nullable String shown) {
+    if (credential != null) {
+      event.checkAccess(credential);
+    }
+    boolean secret = credential != null && credential.secret();
+    boolean open =
+        shown != null
+            && opens(event, reference, order -> orders.keysOf(event).isOrderKey(order, shown));
+    if (open) {
+      CurrentApiKey.grantBuyerView();
+    }
+    if (open || (secret && shown == null)) {
+      return secret;
+    }
+    throw keyNeeded();
+  }
+
+  /**
+   * Whether a presented key belongs to an order's current link. If so, the request sees the order
+   * only for as long as that link lasts.
+   */
+  public boolean opens(
+      EventMetadata event, String reference, Predicate<OrderKeys.Subject> isKeyOf) {
+    OrderKeys.Subject order =
+        OrderKeys.Subject.of(event.group(), reference, orders.peek(event, reference));
+    if (!isKeyOf.test(order)) {
+      // Another node may have just reissued the order. Only a real key is worth the wait.
+      if (!isKeyOf.test(order.inGeneration(order.link().generation() + 1))) {
+        return false;
+      }
+      order = OrderKeys.Subject.of(orders.findLatest(event, reference).order());
+      if (!isKeyOf.test(order)) {
+        return false;
+      }
+    }
+    CurrentApiKey.grantGeneration(event.group(), reference, order.link().generation());
+    return true;
+  }
+
+  /** Rejects a request whose key was withdrawn after it was checked. */
+  public static void requireGeneration(String group, String reference, int generation) {
+    if (CurrentApiKey.hasEarlierGeneration(group, reference, generation)) {
+      throw keyNeeded();
+    }
+  }
+
+  private static ProblemException keyNeeded() {
+    return Problem.of(
+            ProblemCode.ORDER_KEY_NEEDED,
+            "The order key is required. Take it from the order's link or from the response that"
+                + " opened the order, and send it as key. A shop needs only its secret key.")
+        .withField("key")
+        .toException();
+  }
+
+  /**
+   * An order that the caller is authorised to see.
+   *
+   * @param home the shard of its event; null if that was deleted
+   * @param logMillis the shard's time
+   * @param secret whether the caller has the secret key
+   */
+  public record AuthorisedOrder(
+      String workspace,
+      @Nullable Shard home,
+      OrderView order,
+      OrderKeys keys,
+      OrderMapper mapper,
+      long logMillis,
+      boolean secret) {}
+
+  /**
+   * Authorises the caller and returns the order's response body, even if its event was deleted. Not
+   * for event loops.
+   */
+  Order readOrderBody(Exchange exchange, String reference) {
+    AuthorisedOrder shown = findAuthorised(exchange, reference);
+    return shown.mapper.toBody(
+        shown.order, shown.keys, shown.logMillis, shown.secret, exchange.buyersOrigin());
+  }
+
+  /**
+   * Authorises the caller and finds the order, even if its event was deleted. Not for event loops.
+   */
+  public AuthorisedOrder findAuthorised(Exchange exchange, String reference) {
+    String event = exchange.param("event");
+    EventMetadata known = orders.events().findOrNull(WorkspaceScope.any(), event);
+    Credential credential =
+        known == null ? exchange.credentialOrNull() : exchange.credentialFor(known.workspace());
+    return findAuthorised(event, reference, credential, exchange.linkKey());
+  }
+
+  /**
+   * Finds an order with a credential or the order key, even if its event was deleted.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException if it is unknown, or access is denied
+   */
+  public AuthorisedOrder findAuthorised(
+      String eventKey, String reference, @Nullable Credential credential, @Nullable String key) {
+    try {
+      EventMetadata event = orders.events().find(WorkspaceScope.any(), eventKey);
+      boolean secret = authorise(event, reference, credential, key);
+      LoadedOrder found = orders.find(event, reference);
+      return new AuthorisedOrder(
+          event.workspace(),
+          found.event().shard(),
+          found.order(),
+          found.keys(),
+          found.mapper(),
+          found.logMillis(),
+          secret);
+    } catch (ProblemException e) {
+      AuthorisedOrder kept = findInDeletedEvents(eventKey, reference, credential, key);
+      if (kept == null) {
+        throw e;
+      }
+      return kept;
+    }
+  }
+
+  /** Finds an order for an email to its buyer, even if its event was deleted. */
+  public AuthorisedOrder findForBuyer(String workspace, String eventKey, String reference) {
+    LoadedOrder found = orders.findOrNull(workspace, eventKey, reference);
+    if (found != null) {
+      return new AuthorisedOrder(
+          workspace,
+          found.event().shard(),
+          found.order(),
+          found.keys(),
+          found.mapper(),
+          found.logMillis(),
+          false);
+    }
+    return orders.archive().findDeleted(WorkspaceScope.of(workspace), eventKey).stream()
+        .flatMap(event -> Stream.ofNullable(event.order(reference)))
+        .findFirst()
+        .map(order -> ofPurgedEvent(order, false))
+        .orElseThrow(() -> Problem.of(Rejection.ORDER_UNKNOWN, reference).toException());
+  }
+
+  private AuthorisedOrder ofPurgedEvent(OrderView order, boolean secret) {
+    return new AuthorisedOrder(
+        order.workspace(),
+        null,
+        order,
+        orders.keysOf(order.workspace()),
+        orders.mapper(null),
+        order.payByLogMillis(),
+        secret);
+  }
+
+  private @Nullable AuthorisedOrder findInDeletedEvents(
+      String eventKey, String reference, @Nullable Credential credential, @Nullable String shown) {
+    for (EventArchive.PastEvent event :
+        orders.archive().findDeleted(WorkspaceScope.any(), eventKey)) {
+      String workspace = event.name().workspace();
+      OrderKeys itsKeys = orders.keysOf(workspace);
+      boolean secret =
+          credential != null && credential.secret() && credential.workspace().equals(workspace);
+      OrderView order = shown != null || secret ? event.order(reference) : null;
+      if (order != null
+          && (shown == null || itsKeys.isOrderKey(OrderKeys.Subject.of(order), shown))) {
+        if (shown != null) {
+          CurrentApiKey.grantBuyerView();
+        }
+        return ofPurgedEvent(order, secret);
+      }
+    }
+    return null;
+  }
+}
