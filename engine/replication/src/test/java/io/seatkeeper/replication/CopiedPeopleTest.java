@@ -14,6 +14,7 @@ import io.seatkeeper.replication.backup.PointInTimeRestore;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
+import io.seatkeeper.replication.personaldata.PersonalDataView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -64,6 +65,36 @@ final class CopiedPeopleTest {
       Nodes.await("people are kept", back.personalData()::isOpen);
       assertThat(isKept(back, "K7")).isFalse();
       assertThat(isKept(back, "K8")).isTrue();
+    }
+  }
+
+  /** After a long stop, a node purges before its backup has started. */
+  @Test
+  void shouldForgetWhoWasPurgedFromTheNodeWhileTheBackupStoodStill() throws Exception {
+    Path folder = Files.createDirectory(root.resolve("backups"));
+    BackupSettings settings = new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS);
+    try (Cluster cluster = Cluster.forgetting(root.resolve("cluster"), 1, 2_000)) {
+      Node node = cluster.found();
+      Hall.putOnSale(node, 2);
+      Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+      Nodes.await("people are kept", node.personalData()::isOpen);
+      try (ContinuousBackup _ = ContinuousBackup.start(node, settings, "n1")) {
+        change(node, keep("K7", ADA), keep("K8", BOB));
+        Nodes.await("Ada is copied", () -> has(folder, ADA));
+      }
+      long erasedFrom = node.personalData().read(PersonalDataView::index);
+      change(
+          node, PersonalDataChange.erase("arena", "order", "K7", PersonalDataChange.ANY_REVISION));
+      Nodes.await(
+          "the node has purged her",
+          () ->
+              node.personalData().read(PersonalDataView::purgeBeforeIndex) > erasedFrom
+                  && !has(root.resolve("cluster"), ADA));
+
+      try (ContinuousBackup _ = ContinuousBackup.start(node, settings, "n1")) {
+        Nodes.await("nothing of Ada is left", () -> !has(folder, ADA));
+      }
+      assertThat(has(folder, BOB)).isTrue();
     }
   }
 

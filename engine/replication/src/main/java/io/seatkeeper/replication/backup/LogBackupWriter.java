@@ -143,7 +143,13 @@ final class LogBackupWriter {
    * the existing backup.
    */
   private void requireSameHistory(Entry last) throws IOException {
-    LogEntryProto own = replica.member().division().getRaftLog().get(last.position().index());
+    RaftLog log = replica.member().division().getRaftLog();
+    // Personal data is purged without regard to the backup. A new folder would leave the erased
+    // data in this one, whereas the next snapshot replaces it.
+    if (!replica.isSalesLog() && last.position().index() < log.getStartIndex()) {
+      return;
+    }
+    LogEntryProto own = log.get(last.position().index());
     if (own == null
         || own.getTerm() != last.position().term()
         || !Arrays.equals(plaintext(new Entry(last.position(), commandBytes(own))), last.bytes())) {
