@@ -44,7 +44,6 @@ public final class PersonalDataExportEndpoint {
   private static final int NOT_FOUND = 404;
 
   private final PersonalDataStore personalData;
-  private final OrderService orders;
   private final OrderAccess orderAccess;
   private final ReceiptService receipts;
   private final OrderCheckIns checkIns;
@@ -55,7 +54,6 @@ public final class PersonalDataExportEndpoint {
       ReceiptService receipts,
       OrderCheckIns checkIns) {
     this.personalData = personalData;
-    this.orders = orders;
     this.orderAccess = new OrderAccess(orders);
     this.receipts = receipts;
     this.checkIns = checkIns;

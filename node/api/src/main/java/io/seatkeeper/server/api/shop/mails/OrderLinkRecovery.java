@@ -47,7 +47,6 @@ public final class OrderLinkRecovery {
 
   private final TimeSource time;
   private final ShardRouter shards;
-  private final OrderService orders;
   private final OrderAccess orderAccess;
   private final PersonalDataStore personalData;
   private final MailOutbox outbox;
@@ -65,7 +64,6 @@ public final class OrderLinkRecovery {
       ContactMails contacts,
       TimeSource time) {
     this.shards = shards;
-    this.orders = orders;
     this.orderAccess = new OrderAccess(orders);
     this.personalData = personalData;
     this.outbox = outbox;
