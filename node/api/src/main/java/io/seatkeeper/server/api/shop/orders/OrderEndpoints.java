@@ -40,6 +40,7 @@ public final class OrderEndpoints {
   private static final Duration RETURN_TOKEN_GRACE = Duration.ofHours(1);
 
   private final OrderService orderService;
+  private final OrderAccess orderAccess;
   private final OrderOpener opener;
   private final OrderOperations operations;
   private final PaymentQueueStatus paymentQueueStatus;
@@ -50,6 +51,7 @@ public final class OrderEndpoints {
       OrderOperations operations,
       PaymentQueueStatus paymentQueueStatus) {
     this.orderService = orderService;
+    this.orderAccess = new OrderAccess(orderService);
     this.opener = opener;
     this.operations = operations;
     this.paymentQueueStatus = paymentQueueStatus;
@@ -107,7 +109,7 @@ public final class OrderEndpoints {
     String reference = pathReference(exchange);
     Order order =
         KeyedLinks.forCaller(
-            exchange.request(), () -> orderService.readOrderBody(exchange, reference));
+            exchange.request(), () -> orderAccess.readOrderBody(exchange, reference));
     operations.refreshPayment(order);
     return ApiResponse.json(200, paymentQueueStatus.withPosition(exchange.param("event"), order));
   }
@@ -117,7 +119,7 @@ public final class OrderEndpoints {
     String token = exchange.linkKey();
     Order order =
         token == null
-            ? orderService.readOrderBody(exchange, reference)
+            ? orderAccess.readOrderBody(exchange, reference)
             : findByReturnToken(exchange, reference, token).toBody(exchange, false);
     operations.refreshPayment(order);
     return ApiResponse.json(
@@ -149,7 +151,7 @@ public final class OrderEndpoints {
     Shown body = exchange.body(Shown.class);
     String reference = pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
-    boolean secret = orderService.authorise(metadata, reference, exchange.credential(), body.key());
+    boolean secret = orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     if (!secret) {
       OrderState state = orderService.findLatest(metadata, reference).order().state();
       if (state != OrderState.OPEN && state != OrderState.CANCELLED) {
@@ -167,7 +169,7 @@ public final class OrderEndpoints {
     Shown body = exchange.body(Shown.class);
     String reference = pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
-    orderService.authorise(metadata, reference, exchange.credential(), body.key());
+    orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     OrderService.LoadedOrder found = orderService.findLatest(metadata, reference);
     if (OfflinePayment.deferredOf(found.order()) == null) {
       throw Problem.of(Rejection.ORDER_STEP_NOT_POSSIBLE, found.order().state().name())
