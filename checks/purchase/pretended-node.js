@@ -52,6 +52,12 @@ export class PretendedNode {
     /** Whether a rolling upgrade is unfinished. */
     this.upgrading = false;
     this.storesBuyers = true;
+    /** The tokens and orders whose signatures are no longer accepted. */
+    this.withdrawn = new Set();
+  }
+
+  endKeys() {
+    this.withdrawn = new Set([...this.tokens.keys(), ...this.orders.keys()]);
   }
 
   get paid() {
@@ -70,6 +76,9 @@ export class PretendedNode {
 
   route(method, path, body) {
     const [, token, extensions] = path.match(/^\/v1(?:\/events\/[^/]+)?\/hold-tokens\/([^/]+)(\/extensions)?$/) ?? [];
+    if (this.withdrawn.has(token ?? body?.holdToken)) {
+      return { status: 400, body: { code: 'HOLD_TOKEN_INVALID' } };
+    }
     if (token) {
       return this.ofToken(method, token, extensions && body.extendMillis);
     }
@@ -80,6 +89,9 @@ export class PretendedNode {
     }
     const below = path.slice(`/v1/events/${EVENT}`.length);
     const [, order, step] = below.match(/^\/orders\/([^/]+)\/?(.*)$/) ?? [];
+    if (this.withdrawn.has(order)) {
+      return { status: 403, body: { code: 'ORDER_KEY_NEEDED' } };
+    }
     if (order) {
       return this.ofOrder(this.orders.get(order), step, body);
     }

@@ -21,6 +21,7 @@ import { waitingListStyle } from './waiting-list-style.js';
 const text = textsOf('waiting');
 
 const REFRESH_MILLIS = 30_000;
+const WRONG_KEY = 'ORDER_KEY_NEEDED';
 
 /** @type {Intl.DateTimeFormatOptions} */
 const TIME_FORMAT = { weekday: 'long', day: 'numeric', month: 'long', hour: '2-digit', minute: '2-digit' };
@@ -35,17 +36,25 @@ const FAILURES = {
   VALUE_INVALID: () => text('wrongMail'),
   MAIL_NOT_POSSIBLE: () => text('noMail'),
   ENTRY_UNKNOWN: () => text('unknown'),
-  ORDER_KEY_NEEDED: () => text('unknown'),
   EVENT_UNKNOWN: () => text('closed'),
 };
 
 /** @type {Record<string, () => string>} */
 const ENDINGS = { purchased: () => text('purchased'), expired: () => text('expired'), declined: () => text('declined'), left: () => text('left') };
 
+/** @param {string} state a list's */
+const isClosed = (state) => state === 'off' || state === 'closed';
+
+/** @param {List} list */
+function renderLinkEnded({ state }) {
+  return html`<section id="link-ended"><h2>${text('unknown')}</h2>${isClosed(state) ? nothing : html`<p>${text('placeKept')}</p>`}</section>`;
+}
+
 /** The page on which a fan joins an event's waiting list, sees the position, and takes up an offer. */
 export class WaitingListPage extends LitElement {
   static properties = {
     event: {}, about: { state: true }, list: { state: true }, entry: { state: true }, sentTo: { state: true }, failure: { state: true }, busy: { state: true },
+    linkEnded: { state: true },
   };
 
   static styles = [venueStyle, waitingListStyle];
@@ -62,6 +71,8 @@ export class WaitingListPage extends LitElement {
     this.sentTo = '';
     this.failure = '';
     this.busy = false;
+    /** Whether the link's key has been withdrawn, which leaves the entry as it is. */
+    this.linkEnded = false;
   }
 
   connectedCallback() {
@@ -88,7 +99,8 @@ export class WaitingListPage extends LitElement {
     this.about ??= about?.answer;
     this.list = list.answer ?? this.list;
     this.entry = entry?.answer ?? (entry?.code === 'UNREACHABLE' ? this.entry : null);
-    this.failure = list.code || (entry?.code ?? '');
+    this.linkEnded = entry?.code === WRONG_KEY;
+    this.failure = list.code || (this.linkEnded ? '' : entry?.code ?? '');
     document.title = [text('title'), this.list?.eventName].filter(Boolean).join(' · ');
   }
 
@@ -101,6 +113,9 @@ export class WaitingListPage extends LitElement {
     this.busy = true;
     const result = await request(method, path, body, this.link?.key);
     Object.assign(this, { busy: false, failure: result.code });
+    if (result.code === WRONG_KEY) {
+      Object.assign(this, { entry: null, linkEnded: true, failure: '' });
+    }
     return result;
   }
 
@@ -148,7 +163,8 @@ export class WaitingListPage extends LitElement {
     const { about, list, entry, failure } = this;
     return html`<main>${renderHeaderImage()}${renderVenue()}<p class="quiet">${text('title')}</p>${list ? html`<h1>${list.eventName}</h1>` : nothing}
       ${list && about?.show.startsAt ? html`<p id="starts">${timeAt(about.show.startsAt, list.timeZone, TIME_FORMAT)}</p>` : nothing}
-      <div aria-live="polite">${list && entry ? this.renderEntry(list, entry) : nothing}</div>
+      <div aria-live="polite">${list && entry ? this.renderEntry(list, entry) : nothing}
+        ${list && this.linkEnded ? renderLinkEnded(list) : nothing}</div>
       ${list && (!entry || (entry.status in ENDINGS && entry.status !== 'purchased')) ? this.renderJoin(list) : nothing}
       ${failure ? html`<p role="alert">${FAILURES[failure]?.() ?? text('failed')}</p>` : nothing}
       <p><a href="/e/${encodeURIComponent(this.event)}">${text('toEvent')}</a></p>
@@ -157,21 +173,21 @@ export class WaitingListPage extends LitElement {
 
   /** @param {List} list */
   renderJoin({ state, maxQuantity, seated, categories }) {
-    if (state === 'off' || state === 'closed') {
+    if (isClosed(state)) {
       return html`<section><p>${text('closed')}</p></section>`;
     }
     if (this.sentTo) {
-      return html`<section role="status"><h2>${text('checkMail')}</h2><p>${text('sent', { to: this.sentTo })}</p></section>`;
+      return html`<section role="status"><h2>${text('checkMail')}</h2><p>${text(this.linkEnded ? 'sentAgain' : 'sent', { to: this.sentTo })}</p></section>`;
     }
     const wanted = new URLSearchParams(location.hash.slice(1));
-    return html`<section><p>${text('how')}</p><form @submit=${this.join}>
+    return html`<section><p>${text(this.linkEnded ? 'newLinkHow' : 'how')}</p><form @submit=${this.join}>
       <label>${text('mail')} <input id="mail" name="mail" type="email" autocomplete="email" required maxlength="254"></label>
       <label>${text('quantity')} <select id="quantity" name="quantity">${Array.from({ length: maxQuantity }, (_, at) => html`
         <option ?selected=${Number(wanted.get('quantity')) === at + 1}>${at + 1}</option>`)}</select></label>
       ${categories.length > 1 ? html`<fieldset><legend>${text('categories')}</legend>${categories.map(({ category, name }) => html`
         <label class="check"><input type="checkbox" name="category" value=${category} ?checked=${wanted.getAll('category').includes(category)}>${name}</label>`)}</fieldset>` : nothing}
       ${seated ? html`<label class="check"><input type="checkbox" name="split">${text('split')}</label>` : nothing}
-      <button class="go" id="join" ?disabled=${this.busy}>${text('join')}</button></form></section>`;
+      <button class="go" id="join" ?disabled=${this.busy}>${text(this.linkEnded ? 'newLink' : 'join')}</button></form></section>`;
   }
 
   /**

@@ -95,6 +95,11 @@ export class EventDesk {
     return this.read(pathOf(name) + part, tries, withKey(name.key));
   }
 
+  /** Whether {@link readOrder} has found an order's key withdrawn. @param {{order: string}} name */
+  isWithdrawn(name) {
+    return this.desk.withdrawn.has(this.base + pathOf(name));
+  }
+
   /**
    * Asks until there is an answer; null for a refusal that will not change.
    * @template T

@@ -6,8 +6,9 @@ const HOLD_MILLIS = 10 * 60_000;
 const LEAST_MILLIS = 1000;
 
 /**
- * Who hears of a lease: it has `changed`, or is `gone`; it has one minute left (`lastCall`), or no time (`ended`).
- * @typedef {{changed(): void, gone(): void, lastCall(): void, ended(): void}} Listener
+ * Who hears of a lease: it has `changed`, or is `gone`; it has one minute left (`lastCall`), or no time (`ended`); its token
+ * is no longer accepted (`withdrawn`).
+ * @typedef {{changed(): void, gone(): void, withdrawn(): void, lastCall(): void, ended(): void}} Listener
  */
 
 /** A visitor's hold token with its time: holds places for a basket, and gives them back. */
@@ -111,7 +112,12 @@ export class Lease {
   async recall() {
     const { desk, basket, token } = this;
     // The node asked now need not be the one that knows best what was held before.
-    const known = token && await desk.insist(() => this.readToken(token, '?consistency=linearizable'));
+    const known = token && await desk.insist(() => this.readToken(token, '?consistency=linearizable').catch((error) => {
+      if (error.ofHoldToken) {
+        this.listener.withdrawn();
+      }
+      throw error;
+    }));
     const living = Boolean(known) && known.remainingMillis > 0;
     const mine = living ? known.objects.filter((/** @type {{event: string}} */ { event }) => event === desk.event) : [];
     if (mine.length === 0) {

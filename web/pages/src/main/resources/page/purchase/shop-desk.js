@@ -34,6 +34,10 @@ export class Refusal extends Error {
     this.unknown = status === 0 || status === 502 || status === 504;
     /** Whether too many wrong codes came from here: asking again at once would be answered in the same way. */
     this.ofCodes = status === 429 && ['code', 'presaleCode'].includes(problem?.field ?? '');
+    /** Whether an order's key no longer opens it. */
+    this.ofOrderKey = this.code === 'ORDER_KEY_NEEDED';
+    /** Whether a hold token is no longer accepted, although its time may not be up. */
+    this.ofHoldToken = ['HOLD_TOKEN_INVALID', 'TOKEN_OF_ANOTHER_WORKSPACE'].includes(this.code);
     this.ofPaymentMethod = this.code === 'VALUE_INVALID' && ['/way', '/card', '/card/methods'].includes(this.pointer);
   }
 
@@ -56,6 +60,8 @@ export class Desk {
     /** @type {Wait | null} */
     this.waiting = null;
     this.own = new OwnWrites();
+    /** The paths at which {@link read} has found the order's key withdrawn, which is final. @type {Set<string>} */
+    this.withdrawn = new Set();
   }
 
   /**
@@ -118,6 +124,9 @@ export class Desk {
         return document;
       }
       if (response && response.status >= 400 && response.status < 500 && response.status !== 429) {
+        if (new Refusal(response.status, document).ofOrderKey) {
+          this.withdrawn.add(path.split('?')[0]);
+        }
         return null;
       }
     }

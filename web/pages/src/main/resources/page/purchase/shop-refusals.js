@@ -4,14 +4,12 @@ import { namesOf } from './map-words.js';
 import { placesOf, wordsOf } from './refusal-words.js';
 import { dropEntry } from './room-entry.js';
 import { Refusal } from './shop-desk.js';
+import { dropBasket } from './shop-interruption.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('map');
 
 /** @typedef {import('./shop.js').Shop} Shop */
-
-/** Refusals of a hold token that is good for nothing more. */
-const TOKEN_GONE = new Set(['TOKEN_EXPIRED', 'HOLD_TOKEN_INVALID', 'TOKEN_OF_ANOTHER_WORKSPACE']);
 
 /** Refusals of a code that is good for nothing now: the buyer can go on without it. */
 const CODE_GONE = new Set(['CODE_UNKNOWN', 'CODE_NOT_YET', 'CODE_ENDED', 'CODE_USED_UP', 'TICKET_TYPE_NEEDS_CODE']);
@@ -24,10 +22,21 @@ export async function refused(shop, error) {
   if (!(error instanceof Refusal)) {
     throw error;
   }
-  if (TOKEN_GONE.has(error.code)) {
+  const { order } = shop.till;
+  if (error.ofOrderKey && order) {
+    shop.till.dropWithdrawn(order);
+    return;
+  }
+  if (error.ofHoldToken && shop.held.size > 0 && !shop.till.open) {
+    dropBasket(shop);
+    return;
+  }
+  if (error.ofHoldToken) {
     dropEntry(shop.event);
+    shop.inside.end();
   }
   if (error.code === 'TOKEN_EXPIRED') {
+    dropEntry(shop.event);
     shop.expired();
   }
   if (error.code === 'ROOM_FIRST' && shop.held.size === 0) {

@@ -39,6 +39,7 @@ export class ShopReturns {
     if (this.begun) {
       shop.keptSeats.ask();
       till.follow();
+      till.followPaid();
       return;
     }
     const kept = shop.memory.read();
@@ -56,6 +57,10 @@ export class ShopReturns {
     await terms.learned;
     await shop.code.begin(kept.price);
     this.begun = !desk.signal.aborted;
+    if (shop.interruption) {
+      // Only now do the other tabs learn what was dropped.
+      shop.keep();
+    }
     shop.tell();
     const mail = shop.memory.takeOffer();
     if (mail !== undefined && shop.held.size > 0) {
@@ -87,7 +92,7 @@ export class ShopReturns {
       shop.till.doubt();
       await shop.attempt(async () => {
         const living = await this.lookUp();
-        if (only && !living) {
+        if (only && !living && !shop.interruption?.places) {
           tellLapsed(shop, held);
         }
       });

@@ -12,6 +12,7 @@ import { PriceWatch } from './price-watch.js';
 import { STATES, stateOf } from './purchase-states.js';
 import { SaleClock } from './sale-clock.js';
 import { ShopCode } from './shop-code.js';
+import { dropBasket, reportWithdrawn } from './shop-interruption.js';
 import { heldNow, offerOthers, takeOffered, tellLapsed } from './shop-offer.js';
 import { refused } from './shop-refusals.js';
 import { ShopReturns } from './shop-returns.js';
@@ -51,6 +52,7 @@ export class Shop extends EventTarget {
     this.lease = new Lease(this.desk, this.basket, {
       changed: () => this.keep(),
       gone: () => this.leaseGone(),
+      withdrawn: () => dropBasket(this),
       lastCall: () => this.lastCalled(),
       ended: () => this.clockEnded(),
     });
@@ -58,6 +60,7 @@ export class Shop extends EventTarget {
       changed: () => this.changed(),
       held: (purchase) => this.lease.adopt(purchase),
       ended: (order) => this.orderEnded(order),
+      withdrawn: (order, paid) => reportWithdrawn(this, order, paid),
       attempt: (action) => this.attempt(action),
     });
     this.sale = new SaleClock();
@@ -73,6 +76,10 @@ export class Shop extends EventTarget {
     this.offer = null;
     /** What was held until its time was over. @type {import('./shop-offer.js').Lapsed | null} */
     this.lapsed = null;
+    /** What was withdrawn, until the buyer starts again. @type {import('./shop-interruption.js').Interruption | null} */
+    this.interruption = null;
+    /** Whether buyers get mail. */
+    this.mails = false;
     /**
      * What the buyer has typed, for the next order. After a redirect, it has the form in which the API returns it.
      * @type {{name: string, mail: string, marketingConsent?: boolean, answers?: Record<string, string>,
@@ -166,6 +173,7 @@ export class Shop extends EventTarget {
   toggle(object, quantity = 1) {
     this.basket.toggle(object, quantity);
     this.lapsed = null;
+    this.interruption = null;
     this.priceWatch.notice = '';
     this.tell();
   }
@@ -199,6 +207,7 @@ export class Shop extends EventTarget {
 
   refuseOffer() {
     this.lapsed = null;
+    this.interruption = null;
     this.offer = null;
     this.tell();
   }
@@ -379,6 +388,7 @@ export class Shop extends EventTarget {
     if (this.orderFirst) {
       this.say(this.orderFirst, 'warn');
     } else {
+      this.interruption = null;
       await this.attempt(action);
     }
   }

@@ -19,6 +19,7 @@ const WATCHED_LOOKS = 21;
 const NEAR_END_MILLIS = 120_000;
 /** An order is settled long before that. */
 const MOST_LOOKS = 600;
+const PAID_LOOK_MILLIS = 60_000;
 
 /**
  * @typedef {import('./kept-basket.js').Name} Name
@@ -30,8 +31,10 @@ const MOST_LOOKS = 600;
 
 /**
  * Who hears of a till: something has `changed`, or the order has `ended`, paid or not. What the till finds out by itself it
- * takes in an `attempt`, when nothing else is under way. Places may be `held` together with their order.
- * @typedef {{changed(): void, held(purchase: Purchase): void, ended(order: Order): Promise<void>, attempt(action: () => Promise<void>): Promise<void>}} Listener
+ * takes in an `attempt`, when nothing else is under way. Places may be `held` together with their order. An order
+ * whose key was `withdrawn` has been dropped.
+ * @typedef {{changed(): void, held(purchase: Purchase): void, ended(order: Order): Promise<void>, withdrawn(order: string, paid: boolean): void,
+ *   attempt(action: () => Promise<void>): Promise<void>}} Listener
  */
 
 /**
@@ -69,6 +72,7 @@ export class Till {
     /** Whether the open order was paid for, and nobody has said what came of it. */
     this.asked = false;
     this.following = false;
+    this.followingPaid = false;
     /** Whether a live map shows the order's places as held. @type {() => boolean} */
     this.isStillHeld = () => false;
     /** Reports that a payment went ahead without its buyer's details. */
@@ -225,8 +229,39 @@ export class Till {
       // What the tabs share may still call it open.
       this.paid = [...this.paid.filter((other) => other.order !== order.order), { ...order, until: Date.now() + BOUGHT_MILLIS }];
       this.more = false;
+      this.followPaid();
     }
     return this.listener.ended(order);
+  }
+
+  /** Drops an order whose key was withdrawn: this page can neither read, pay nor cancel it any more. @param {Name} name */
+  dropWithdrawn({ order }) {
+    const paid = [...this.paid, ...this.unseen.paid].some((other) => other.order === order);
+    this.paid = this.paid.filter((other) => other.order !== order);
+    this.unseen.paid = this.unseen.paid.filter((other) => other.order !== order);
+    if (!paid) {
+      Object.assign(this, { order: null, asked: false, token: '', methods: undefined });
+    }
+    this.listener.withdrawn(order, paid);
+  }
+
+  /** Checks now and then that the paid orders' keys still work, because the page shows their links and a ticket's code. */
+  async followPaid() {
+    if (this.followingPaid) {
+      return;
+    }
+    this.followingPaid = true;
+    const { desk } = this;
+    while (this.paid.length > 0 && !desk.signal.aborted) {
+      await pause(PAID_LOOK_MILLIS, desk.signal);
+      for (const order of this.paid) {
+        await desk.readOrder(order);
+        if (desk.isWithdrawn(order) && this.paid.includes(order)) {
+          this.dropWithdrawn(order);
+        }
+      }
+    }
+    this.followingPaid = false;
   }
 
   /**
@@ -246,6 +281,9 @@ export class Till {
       const known = calm || (this.paying && remainingMillis >= SOON_MILLIS) ? null : await this.desk.readOrder(order);
       if (known && this.order === order) {
         await this.found(known);
+      } else if (this.order === order && this.desk.isWithdrawn(order)) {
+        // This does nothing while a payment is under way, so that its buyer can finish at the bank.
+        await this.listener.attempt(async () => this.dropWithdrawn(order));
       }
       if (this.open) {
         await pause(LOOK_MILLIS, signal);
@@ -294,9 +332,14 @@ export class Till {
     this.listener.changed();
   }
 
-  /** @param {Name} order @returns {Promise<Order>} */
+  /** Reads an order until there is a response; null if it is rejected. @param {Name} order @returns {Promise<Order | null>} */
   look(order) {
-    return this.desk.askForOrder(order);
+    return this.desk.insist(() => this.desk.askForOrder(order).catch((error) => {
+      if (error.ofOrderKey) {
+        this.dropWithdrawn(order);
+      }
+      throw error;
+    }));
   }
 
   // ---- over a reload ----
@@ -338,15 +381,16 @@ export class Till {
     const { desk, unseen } = this;
     while (unseen.paid.length > 0) {
       const [name] = unseen.paid;
-      const known = await desk.insist(() => this.look(name));
-      unseen.paid.shift();
+      const known = await this.look(name);
+      unseen.paid = unseen.paid.filter((other) => other !== name);
       if (known && isPaid(known)) {
         this.paid.push({ ...known, until: name.until });
       }
     }
+    this.followPaid();
     const { order } = unseen;
     if (order) {
-      const known = await desk.insist(() => this.look(order));
+      const known = await this.look(order);
       unseen.order = null;
       await this.resume(known);
     } else if (this.opening) {

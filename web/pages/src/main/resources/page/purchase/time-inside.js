@@ -29,6 +29,12 @@ export class TimeInside {
     return lease.token !== '' && lease.token === entryToken(event) && !till.ordering;
   }
 
+  /** Stops the countdown. */
+  end() {
+    this.deadline = 0;
+    this.stoppedMillis = null;
+  }
+
   /** Asks the node, now and again and again. Answers whether there is time left. */
   async look() {
     const { desk, event, lease, sale, sells } = this.shop;
@@ -38,9 +44,10 @@ export class TimeInside {
     }
     const known = await lease.readToken(token).catch((error) => error);
     const left = known.remainingMillis ?? 0;
-    if (known.code === 'TOKEN_EXPIRED') {
+    if (known.code === 'TOKEN_EXPIRED' || known.ofHoldToken) {
       dropEntry(event);
-      Object.assign(this, { deadline: 0, stoppedMillis: null, over: true });
+      this.end();
+      this.over = true;
     } else if (left > 0) {
       this.deadline = performance.now() + left;
       this.stoppedMillis = sale.state === 'paused' ? this.stoppedMillis ?? left : null;

@@ -6,6 +6,7 @@ import { KeptBasket } from './kept-basket.js';
 import './language-choice.js';
 import { dropBankWords } from './later-cards.js';
 import './legal-links.js';
+import { renderLinkHelp } from './link-help.js';
 import { pageKey, receiptLink, withKey } from './link-key.js';
 import './reservation-cancel.js';
 import './mail-confirmation.js';
@@ -25,6 +26,7 @@ import { renderHeaderImage, renderVenue } from './venue-look.js';
 
 const text = textsOf('order');
 const commonText = textsOf('common');
+const mapText = textsOf('map');
 const ticketText = textsOf('ticket');
 
 /** What stands below the tickets waits for them so long: they would push it away under a finger. */
@@ -32,6 +34,7 @@ const TICKETS_MILLIS = 2000;
 const ASK_SOON_MILLIS = 1000;
 const ASK_AGAIN_MILLIS = 5000;
 const ASK_CALMLY_MILLIS = 10_000;
+const ASK_RARELY_MILLIS = 60_000;
 
 const GOOD = new Set(['confirmed', 'captured']);
 
@@ -72,6 +75,10 @@ export class OrderPage extends LitElement {
     this.eventGone = false;
     /** Whether the link does not show an order. */
     this.refused = false;
+    /** Whether its key is wrong or withdrawn. */
+    this.wrongKey = false;
+    /** Whether a buyer who is back from the bank cannot see what has come of the payment. */
+    this.paymentUnknown = false;
     this.failure = '';
     this.failures = 0;
     this.calledOff = new CalledOff(this);
@@ -131,13 +138,13 @@ export class OrderPage extends LitElement {
         location.replace(`/e/${encodeURIComponent(document.event)}`);
       }
     } else if (response && response.status < 500 && response.status !== 429) {
-      this.failure = response.status === 404
-        ? text('noSuchOrder')
-        : text(this.resultOnly ? 'resultElsewhere' : 'wrongLink');
-      // The link may have been withdrawn while the page was open.
-      this.known = response.status === 403 && !this.resultOnly ? null : this.known;
+      this.failure = text('noSuchOrder');
+      if (response.status !== 404) {
+        this.takeRejection();
+      }
       // Places that a shop has booked without an order have tickets all the same.
       this.bare = response.status === 404;
+      again = this.bare && this.tickets !== null ? ASK_RARELY_MILLIS : 0;
       this.refused = true;
     } else {
       again = waitMillis(this.failures++, retryAfterMillis(response));
@@ -146,6 +153,19 @@ export class OrderPage extends LitElement {
     if (again > 0 && this.isConnected) {
       this.next = setTimeout(() => this.look(), again);
     }
+  }
+
+  /** The key is wrong, or was withdrawn, perhaps while the page was open or its buyer was at the bank. */
+  takeRejection() {
+    const booked = GOOD.has(this.known?.state);
+    if (this.resultOnly && booked) {
+      return;
+    }
+    this.known = null;
+    this.paymentUnknown = !booked && (this.returned || this.returnToken !== null);
+    this.wrongKey = !this.paymentUnknown;
+    const ifPaid = mapText(this.mails ? 'interruptedPaidMail' : 'interruptedPaidAsk', { order: this.order });
+    this.failure = this.wrongKey ? text('wrongLink') : `${text(this.resultOnly ? 'resultElsewhere' : 'paymentUnknown')} ${ifPaid}`;
   }
 
   async learnAddress() {
@@ -191,7 +211,11 @@ export class OrderPage extends LitElement {
 
   /** For whoever has lost the link, or a part of it. */
   renderFind() {
-    return this.refused && this.mails ? html`<p class="find"><a href="/orders">${commonText('findOrder')}</a></p>` : nothing;
+    if (this.wrongKey) {
+      return renderLinkHelp(this.mails);
+    }
+    return html`${this.refused && this.mails ? html`<p class="find"><a href="/orders">${commonText('findOrder')}</a></p>` : nothing}
+      ${this.paymentUnknown ? html`<p class="find"><a id="to-event" href="/e/${encodeURIComponent(this.event)}">${text('toTheEvent')}</a></p>` : nothing}`;
   }
 
   renderTickets(state) {

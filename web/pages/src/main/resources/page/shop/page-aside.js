@@ -32,7 +32,7 @@ export function renderAside(page) {
       ${below ? nothing : own}
       ${known && !page.calledOff && !page.admission && shows.includes('prices') ? renderChoice(page) : nothing}
       ${below ? own : nothing} ${looking ? nothing : figures}
-      ${sells ? nothing : html`<p class="note">${text('youAreWatching')}</p>`}
+      ${sells || page.paymentDown ? nothing : html`<p class="note">${text('youAreWatching')}</p>`}
     </div>
     ${renderNext(page)}</aside>`;
 }

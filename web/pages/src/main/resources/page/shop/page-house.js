@@ -54,7 +54,7 @@ function secondsOf({ millis }) {
 }
 
 /** The one thing that everybody on the page should know now. */
-function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff, about }) {
+function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop, calledOff, about, paymentDown }) {
   if (fenced) {
     return html`<p class="warn"><b>${text('salesStopped')}</b> ${text('mayNotChange')}</p>`;
   }
@@ -87,7 +87,7 @@ function renderBanner({ fenced, wait, offline, stale, age, soldOut, counts, shop
     return html`<p><b>${shop.sale.early ? text('presaleTaken') : text('soldOut')}</b>
       ${held > 0 ? text('onlyHeld', { count: held }) : ''} ${text('seatsLightUp')}</p>`;
   }
-  return nothing;
+  return paymentDown ? html`<p class="warn" id="payment-down">${text('paymentDown')}</p>` : nothing;
 }
 
 function mapAge(age) {
@@ -129,6 +129,9 @@ function renderTold(page) {
   const { said } = page;
   if (page.shop?.offer && page.chart) {
     return renderOffer(page);
+  }
+  if (page.shop?.interruption && page.needRest()) {
+    return rest.parts.renderInterruption(page);
   }
   if (page.shop?.lapsed && page.chart && rest.parts) {
     return rest.parts.renderLapsed(page);

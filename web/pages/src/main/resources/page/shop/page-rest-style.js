@@ -29,7 +29,8 @@ export const restStyle = css`
   .ended + .lines { margin-top: 14px; }
   .ended b { color: var(--warn); font-weight: 640; }
   .ended p { margin: 5px 0 0; font-size: 14px; }
-  :is(.ended, .bought) a { color: var(--text); }
+  :is(.ended, .bought, #interruption) a { color: var(--text); }
+  #interruption a { display: flex; align-items: center; min-height: 44px; padding: 0 8px; }
   .bought { margin: 8px 0 0; color: var(--muted); font-size: 14px; }
   a.go { display: grid; place-items: center; text-decoration: none; white-space: nowrap; }
   .onward .other { line-height: 1.2; white-space: normal; }

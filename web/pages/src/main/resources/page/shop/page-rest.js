@@ -5,6 +5,7 @@ import { admissionStyle, renderDescription, renderGetTickets, renderPoster, rend
 import { confirmationStyle } from './page-confirmation.js';
 import { figuresStyle, renderFigures, renderProof, renderPulse } from './page-figures.js';
 import { footerStyle, renderFooter } from './page-footer.js';
+import { renderInterruption } from './page-interruption.js';
 import { renderLapsed } from './page-lapsed.js';
 import { reportToOpener } from './page-opener.js';
 import { renderOrderStep, renderOrders } from './page-order.js';
@@ -21,7 +22,7 @@ import { dialogStyle, renderDialog, renderThumbnail } from './show-dialog.js';
  */
 const parts = {
   styles: [restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle, waitingListLinkStyle],
-  CardForm, dropAddress, reportToOpener, renderBought, renderLapsed, renderOrderStep, renderOrders,
+  CardForm, dropAddress, reportToOpener, renderBought, renderInterruption, renderLapsed, renderOrderStep, renderOrders,
   renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderJoinCategories, renderWaitingList,
   dialogStyle, renderDialog, renderThumbnail, renderFooter, renderFigures, renderProof, renderPulse,
 };

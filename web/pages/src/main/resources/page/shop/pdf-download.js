@@ -1,4 +1,5 @@
 // @ts-check
+import { html, nothing } from 'lit';
 import { withKey } from './link-key.js';
 import { textsOf } from './texts.js';
 
@@ -8,17 +9,27 @@ const text = textsOf('common');
 const KEPT_MILLIS = 5 * 60_000;
 
 /**
- * The click listener of a link to a PDF. A link cannot send a header, so the file is fetched and then saved.
+ * The control that gets a PDF. Buyers get a button, because a link that is opened in a new tab cannot send their key.
+ * @param {string} href
  * @param {string} key empty for staff, whose link works by their session
+ * @param {string} label
+ * @param {{id?: string, look?: string}} names the control's id and class
  */
-export const downloadWith = (key) => async (/** @type {MouseEvent} */ click) => {
-  if (!key) {
-    return;
-  }
-  click.preventDefault();
-  const { href } = /** @type {HTMLAnchorElement} */ (click.currentTarget);
+export function renderPdfControl(href, key, label, { id, look }) {
+  return key
+    ? html`<button type="button" id=${id ?? nothing} class=${look ?? nothing} @click=${() => download(href, key)}>${label}</button>`
+    : html`<a id=${id ?? nothing} class=${look ?? nothing} href=${href} target="_blank" rel="noopener">${label}</a>`;
+}
+
+/** @param {string} href @param {string} key */
+async function download(href, key) {
   const response = await fetch(href, withKey(key)).catch(() => null);
   const pdf = response?.ok ? await response.blob().catch(() => null) : null;
+  if (response?.status === 403) {
+    // The key was withdrawn: loaded again, the page says how to get the new link.
+    location.reload();
+    return;
+  }
   if (!pdf) {
     window.alert(text('downloadFailed'));
     return;
@@ -27,4 +38,4 @@ export const downloadWith = (key) => async (/** @type {MouseEvent} */ click) => 
   const link = Object.assign(document.createElement('a'), { href: URL.createObjectURL(pdf), download: name });
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), KEPT_MILLIS);
-};
+}

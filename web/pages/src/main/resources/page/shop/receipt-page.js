@@ -3,6 +3,7 @@ import { LitElement, css, html, nothing } from 'lit';
 import { amountOf } from './formats.js';
 import './language-choice.js';
 import './legal-links.js';
+import { renderLinkHelp } from './link-help.js';
 import { pageKey, withKey } from './link-key.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './receipt-recipient.js';
@@ -22,6 +23,8 @@ export class ReceiptPage extends LitElement {
   static properties = {
     event: {},
     order: {},
+    /** Whether buyers get mail. */
+    mails: { type: Boolean },
     known: { state: true },
     failure: { state: true },
   };
@@ -39,6 +42,9 @@ export class ReceiptPage extends LitElement {
     super();
     this.event = '';
     this.order = '';
+    this.mails = false;
+    /** Whether the link's key is wrong or withdrawn. */
+    this.rejected = false;
     /** @type {Receipts | null} */
     this.known = null;
     this.failure = '';
@@ -78,6 +84,8 @@ export class ReceiptPage extends LitElement {
       again = found.state === 'unpaid' ? ASK_AGAIN_MILLIS : 0;
     } else if (response && response.status < 500 && response.status !== 429) {
       this.failure = response.status === 404 ? orderText('noSuchOrder') : orderText('wrongLink');
+      this.rejected = response.status === 403;
+      this.known = this.rejected ? null : this.known;
     } else {
       again = waitMillis(this.failures++, retryAfterMillis(response));
       this.failure = orderText('unreachable');
@@ -91,6 +99,7 @@ export class ReceiptPage extends LitElement {
     const { known, failure } = this;
     return html`<main>${renderHeaderImage()}${renderVenue()}
       ${known ? this.renderReceipts(known) : html`<p role="status">${failure || orderText('looking')}</p>`}
+      ${this.rejected ? renderLinkHelp(this.mails) : nothing}
       <legal-links .event=${this.event}></legal-links><language-choice></language-choice></main>`;
   }
 
@@ -104,7 +113,7 @@ export class ReceiptPage extends LitElement {
         .paper=${`${this.path}.pdf`} .correction=${at} .key=${this.key}></receipt-sheet>`)}
       ${known.state === 'paid' && known.toPay > 0 ? html`<p id="owed">${orderText('stillToPay', { price: toPay })}</p>` : nothing}
       ${known.state === 'none' ? nothing : html`<receipt-recipient .path=${`${this.path}/recipient`} .key=${this.key}
-        .recipient=${known.recipient} @kept=${() => this.look()}></receipt-recipient>`}
+        .recipient=${known.recipient} @kept=${() => this.look()} @rejected=${() => this.look()}></receipt-recipient>`}
       <p class="unprinted"><a href="/o/${encodeURIComponent(this.event)}/${encodeURIComponent(this.order)}${location.search}${location.hash}">${text('toTheOrder')}</a></p>`;
   }
 }

@@ -14,6 +14,7 @@ export class ReceiptRecipient extends LitElement {
     recipient: { attribute: false },
     busy: { state: true },
     failed: { state: true },
+    fixed: { state: true },
   };
 
   static styles = css`
@@ -37,6 +38,8 @@ export class ReceiptRecipient extends LitElement {
     this.recipient = undefined;
     this.busy = false;
     this.failed = false;
+    /** Whether the buyer has been erased, and the invoice is kept for the seller's books. */
+    this.fixed = false;
   }
 
   /** @param {SubmitEvent} submit */
@@ -51,15 +54,22 @@ export class ReceiptRecipient extends LitElement {
       credentials: 'omit',
       body: JSON.stringify({ ...Object.fromEntries(form), key: this.key }),
     }).catch(() => null);
+    const { code } = await response?.json().catch(() => null) ?? {};
     this.busy = false;
     this.failed = !response?.ok;
+    this.fixed = code === 'SECRET_KEY_NEEDED';
     if (!this.failed) {
       this.dispatchEvent(new CustomEvent('kept'));
+    } else if (code === 'ORDER_KEY_NEEDED') {
+      this.dispatchEvent(new CustomEvent('rejected'));
     }
   }
 
   render() {
     const { recipient, busy } = this;
+    if (this.fixed) {
+      return html`<p id="fixed" role="alert">${text('recipientFixed')}</p>`;
+    }
     return html`<details><summary>${text('change')}</summary>
       <form @submit=${this.keep}>
         <label>${text('name')} <input name="name" maxlength="200" autocomplete="organization" .value=${recipient?.name ?? ''}></label>

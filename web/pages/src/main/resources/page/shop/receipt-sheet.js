@@ -2,7 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import { amountOf, decimal, timeAt } from './formats.js';
 import { language } from './language.js';
-import { downloadWith } from './pdf-download.js';
+import { renderPdfControl } from './pdf-download.js';
 import { textsOf } from './texts.js';
 
 /**
@@ -65,9 +65,9 @@ export class ReceiptSheet extends LitElement {
     tfoot tr:last-child { font-weight: 680; font-size: 17px; }
     td, tfoot th { white-space: nowrap; }
     td:first-child { white-space: normal; }
-    a { color: var(--text); }
-    a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
-    @media print { a { display: none; } section { padding: 0; box-shadow: none; } }
+    .paper { padding: 0; border: 0; background: none; color: var(--text); font: inherit; text-decoration: underline; cursor: pointer; }
+    .paper:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
+    @media print { .paper { display: none; } section { padding: 0; box-shadow: none; } }
     /* A receipt printer has 72 mm, and no grey. */
     @media print and (max-width: 90mm) { section, .muted, small, thead th { color: #000; font-size: 11px; } h1, tfoot tr:last-child { font-size: 14px; }
       th, td { padding-left: 5px; } tfoot th { white-space: normal; } header { margin-bottom: 10px; } }
@@ -104,7 +104,7 @@ export class ReceiptSheet extends LitElement {
       ${this.renderTable(about, receipt)}
       ${receipt.taxes?.filter(({ reason }) => reason).map((tax) => html`<p class="muted">${this.rate(tax.percent)}: ${tax.reason}</p>`)}
       ${about.paidBy && !receipt.corrects ? html`<p>${about.paymentMethod ? text('byMethod', { method: about.paymentMethod.name }) : WAYS[about.paidBy]?.() ?? text('paid')}</p>` : nothing}
-      <p><a class="paper" href="${this.paper}?${query}" target="_blank" rel="noopener" @click=${downloadWith(this.key)}>${text('print')}</a></p></section>`;
+      <p>${renderPdfControl(`${this.paper}?${query}`, this.key, text('print'), { look: 'paper' })}</p></section>`;
   }
 
   /** @param {string} percent */

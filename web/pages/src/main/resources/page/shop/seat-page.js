@@ -46,6 +46,8 @@ export class SeatPage extends LitElement {
     cardScript: { attribute: 'card-script' },
     /** Whether buyers get mail. */
     mails: { type: Boolean },
+    /** Whether the page would sell if the node had its payment provider's key. */
+    paymentDown: { type: Boolean, attribute: 'payment-down' },
     title: { state: true },
     failure: { state: true },
     counts: { state: true },
@@ -73,6 +75,7 @@ export class SeatPage extends LitElement {
     this.cardKey = '';
     this.cardScript = '';
     this.mails = false;
+    this.paymentDown = false;
     this.title = '';
     this.failure = '';
     /** For each category. @type {Count[]} */
@@ -152,6 +155,7 @@ export class SeatPage extends LitElement {
       shop.memory.share(shop);
     }
     shop.code.linked = new URLSearchParams(location.search).get('code') ?? '';
+    shop.mails = this.mails;
     shop.till.cards = this.cards;
     shop.till.isStillHeld = () => this.showsHeld();
     shop.till.buyerNotStored = () => {
@@ -311,7 +315,7 @@ export class SeatPage extends LitElement {
   picked(event) {
     if (!this.shop.sells) {
       event.preventDefault();
-      this.say(text('onlyWatching'), '');
+      this.say(text(this.paymentDown ? 'paymentDown' : 'onlyWatching'), '');
     }
   }
 

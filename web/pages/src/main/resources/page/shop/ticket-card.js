@@ -3,7 +3,7 @@ import { LitElement, css, html, nothing } from 'lit';
 import { timeAt } from './formats.js';
 import { language } from './language.js';
 import { keyIn } from './link-key.js';
-import { downloadWith } from './pdf-download.js';
+import { renderPdfControl } from './pdf-download.js';
 import { textsOf } from './texts.js';
 import { renderQrCode } from './ticket-qr.js';
 import './ticket-resale.js';
@@ -92,7 +92,7 @@ export class TicketCard extends LitElement {
       <div class="pass"><div class="acts">
           ${'share' in navigator ? html`<button id="share" @click=${this.share}>${text('passOn')}</button>` : nothing}
           <button id="copy" @click=${this.copy}>${text('copyLink')}</button>
-          <a id="print" href=${printed(ticket)} @click=${downloadWith(keyIn(ticket.link))}>${text('print')}</a></div>
+          ${renderPdfControl(printed(ticket), keyIn(ticket.link), text('print'), { id: 'print' })}</div>
         ${this.copied ? html`<input id="link" readonly aria-label=${text('copyLink')} .value=${ticket.url}>` : nothing}
         <p>${text('linkIsTicket')}</p>
         <p id="copied" role="status">${this.copied ? text('copied') : ''}</p></div>`;

@@ -28,7 +28,16 @@ export function fetchForOffline(address, key = '') {
     stored.searchParams.append('key', key);
   }
   copies.set(stored.href, response.then((it) => (it.ok ? it.clone() : null), () => null));
+  response.then((it) => (key && it.status === 403 ? purge(key) : null)).catch(() => {});
   return response;
+}
+
+/** Deletes all that is kept under a withdrawn key, also what the page no longer requests. @param {string} key */
+async function purge(key) {
+  const hasKey = (/** @type {string} */ address) => new URL(address).searchParams.get('key') === key;
+  [...copies.keys()].filter(hasKey).forEach((address) => copies.delete(address));
+  const cache = await caches.open(KEPT);
+  await Promise.all((await cache.keys()).filter(({ url }) => hasKey(url)).map((request) => cache.delete(request, { ignoreVary: true })));
 }
 
 /**

@@ -30,10 +30,10 @@ export class TicketList extends LitElement {
     h2 { font-size: 20px; }
     p { color: var(--muted); font-size: 15px; }
     .soon { padding: 12px 16px; border-radius: 12px; background: var(--raised); color: var(--text); }
-    a { color: var(--text); }
+    .print { padding: 0; border: 0; background: none; color: var(--text); font: inherit; text-decoration: underline; cursor: pointer; }
     @media screen and (max-width: 480px) { section { gap: 10px; } h2 { font-size: 17px; } h2 + p { order: 1; } }
     @media print { .soon { display: none; } }
-    a:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
+    .print:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
   `;
 
   constructor() {
@@ -89,6 +89,7 @@ export class TicketList extends LitElement {
         return;
       }
       if (response && !response.ok && response.status < 500 && response.status !== 429) {
+        this.known = response.status === 403 ? null : this.known;
         this.tell(null);
         return;
       }

@@ -2,6 +2,7 @@
 import { LitElement, css, html, nothing } from 'lit';
 import './language-choice.js';
 import './legal-links.js';
+import { renderLinkHelp } from './link-help.js';
 import { pageKey } from './link-key.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './ticket-card.js';
@@ -22,6 +23,8 @@ export class TicketPage extends LitElement {
     event: {},
     order: {},
     ticket: {},
+    /** Whether buyers get mail. */
+    mails: { type: Boolean },
     state: { state: true },
     known: { state: true },
     failure: { state: true },
@@ -32,6 +35,7 @@ export class TicketPage extends LitElement {
     :host { display: grid; min-height: 100dvh; place-items: start center; padding: clamp(12px, 5vh, 64px) 12px; }
     main { display: grid; gap: 16px; width: min(480px, 100%); }
     p { margin: 0; }
+    a { color: var(--text); }
     .soon { color: var(--muted); font-size: 15px; }
     /* On a phone, the code fits above the fold. */
     @media (max-width: 480px) { :host { padding-top: 12px; } .header-image { height: 44px; } }
@@ -43,6 +47,9 @@ export class TicketPage extends LitElement {
     this.event = '';
     this.order = '';
     this.ticket = '';
+    this.mails = false;
+    /** Whether the link's key is wrong or withdrawn. */
+    this.rejected = false;
     this.state = '';
     /** @type {Ticket | null} */
     this.known = null;
@@ -50,6 +57,8 @@ export class TicketPage extends LitElement {
     this.seller = {};
     this.failures = 0;
     this.next = 0;
+    /** A phone that was asleep has not asked. */
+    this.lookIfShown = () => !document.hidden && this.known && this.look();
   }
 
   connectedCallback() {
@@ -57,11 +66,13 @@ export class TicketPage extends LitElement {
     if (!this.invitation) {
       this.look();
     }
+    document.addEventListener('visibilitychange', this.lookIfShown);
   }
 
   disconnectedCallback() {
     super.disconnectedCallback();
     clearTimeout(this.next);
+    document.removeEventListener('visibilitychange', this.lookIfShown);
   }
 
   get path() {
@@ -89,11 +100,15 @@ export class TicketPage extends LitElement {
       keepForOffline();
     } else if (response && response.status < 500 && response.status !== 429) {
       this.failure = response.status === 404 ? text('noSuchTicket') : text('wrongLink');
+      this.rejected = response.status === 403;
+      this.known = this.rejected ? null : this.known;
       again = 0;
     } else {
       again = waitMillis(this.failures++, retryAfterMillis(response));
       this.failure = text('unreachable');
     }
+    // Two requests may have been under way at once.
+    clearTimeout(this.next);
     if (again > 0 && this.isConnected) {
       this.next = setTimeout(() => this.look(), again);
     }
@@ -103,7 +118,7 @@ export class TicketPage extends LitElement {
     const { known, failure, state, invitation } = this;
     return html`<main @resale=${this.look}>${renderHeaderImage()}${invitation
       ? html`<transfer-invitation .path=${`${this.path}/${this.ticket}/transfer`} .key=${invitation}></transfer-invitation>`
-      : !known ? html`<p role="status">${failure || text('looking')}</p>`
+      : !known ? html`<p role="status">${failure || text('looking')}</p>${this.rejected ? renderLinkHelp(this.mails) : nothing}`
       : state === 'unpaid' ? html`<p role="status">${text('unpaid')}</p>`
         : html`<ticket-card .ticket=${known} .seller=${this.seller}></ticket-card>${forgetsSoon() ? html`<p class="soon">${text('openAgain')}</p>` : nothing}`}
       <legal-links .event=${this.event}></legal-links><language-choice></language-choice></main>`;

@@ -2,7 +2,7 @@
 import { html } from 'lit';
 import { number } from './formats.js';
 import { language } from './language.js';
-import { downloadWith } from './pdf-download.js';
+import { renderPdfControl } from './pdf-download.js';
 
 /** The node makes so many tickets at a time. */
 export const AT_ONCE = 500;
@@ -21,6 +21,6 @@ export function printLinks(path, key, count, said, look = '', paper = '') {
   return firsts.map((after) => {
     const query = new URLSearchParams({ lang: language, after: String(after), ...(paper ? { paper } : {}) });
     const range = firsts.length > 1 ? ` ${number(after + 1)}–${number(Math.min(after + AT_ONCE, count))}` : '';
-    return html`<a class="print ${look}" href="${path}.pdf?${query}" target="_blank" rel="noopener" @click=${downloadWith(key)}>${said}${range}</a> `;
+    return html`${renderPdfControl(`${path}.pdf?${query}`, key, said + range, { look: `print ${look}` })} `;
   });
 }

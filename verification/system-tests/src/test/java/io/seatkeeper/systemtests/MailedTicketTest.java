@@ -177,7 +177,7 @@ class MailedTicketTest {
       Path pdf = reader.page().waitForDownload(() -> reader.click("#print")).path();
       assertThat(ParsedPdf.of(Files.readAllBytes(pdf)).codes()).isEqualTo(first.pdf().codes());
       reader.click("#receipt");
-      reader.page().waitForDownload(() -> reader.click("a.paper"));
+      reader.page().waitForDownload(() -> reader.click("button.paper"));
       assertThat(requested).filteredOn(url -> url.contains(order.key())).hasSize(1);
       reader.page().goBack();
 

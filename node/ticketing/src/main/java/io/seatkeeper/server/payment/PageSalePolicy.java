@@ -22,6 +22,11 @@ public record PageSalePolicy(Providers providers, boolean signedBuyers) implemen
     return mode == Mode.TEST || !signedBuyers;
   }
 
+  /** Whether the page would sell in a mode if its provider's key were not lost. */
+  public boolean isPaymentDown(Mode mode) {
+    return maySell(mode) && !test(mode) && providers.choice(mode).isKeyLost();
+  }
+
   /** The page's card form in a mode; null if it sells nothing or takes test cards. */
   public @Nullable CardForm cardForm(Mode mode) {
     PaymentProvider provider = providers.of(mode);

@@ -14,6 +14,7 @@ public final class ProviderChoice {
   private final List<Listener> listeners = new ArrayList<>();
   private Lookout lookout = Lookout.ALWAYS;
   private volatile @Nullable Selection selection;
+  private volatile boolean keyLost;
 
   /**
    * A chosen provider.
@@ -46,6 +47,15 @@ public final class ProviderChoice {
     }
     listeners.forEach(listener -> listener.switchTo(other));
     selection = other;
+  }
+
+  /** Notes whether the owner has chosen a provider whose key this node cannot unseal. */
+  public void setKeyLost(boolean lost) {
+    keyLost = lost;
+  }
+
+  boolean isKeyLost() {
+    return keyLost;
   }
 
   @Nullable Selection selection() {

@@ -233,9 +233,10 @@ public final class PageHandler implements Handler<HttpServerRequest> {
                   .otherwise("")
                   .onSuccess(key -> sendOrder(request, order.getFirst(), order.getLast(), key)));
     } else if (!ticket.isEmpty() && ticket.getLast().equals(RECEIPT)) {
-      send(request, receiptDocument, Map.of("event", ticket.get(0), "order", ticket.get(1)));
+      sendBelowOrder(
+          request, receiptDocument, Map.of("event", ticket.get(0), "order", ticket.get(1)));
     } else if (!ticket.isEmpty()) {
-      send(
+      sendBelowOrder(
           request,
           ticketDocument,
           Map.of("event", ticket.get(0), "order", ticket.get(1), "ticket", ticket.get(2)));
@@ -338,7 +339,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
             "head",
             listings.headMarkup(request, show),
             "cards",
-            cardAttributes(cards),
+            key.isEmpty() && policy.isPaymentDown(Mode.LIVE)
+                ? " payment-down"
+                : cardAttributes(cards),
             "mails",
             lostOrderPage.mailAttribute()),
         cards);
@@ -353,6 +356,11 @@ public final class PageHandler implements Handler<HttpServerRequest> {
         Map.of("event", event, "order", order, "key", key),
         Map.of("cards", cardAttributes(cards), "mails", lostOrderPage.mailAttribute()),
         cards);
+  }
+
+  private void sendBelowOrder(
+      HttpServerRequest request, PageDocument document, Map<String, String> names) {
+    send(request, document, names, Map.of("mails", lostOrderPage.mailAttribute()), null);
   }
 
   private @Nullable CardForm cardFormFor(String key) {

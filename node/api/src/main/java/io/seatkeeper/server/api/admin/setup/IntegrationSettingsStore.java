@@ -144,13 +144,17 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
             : toMailSettings(account.withPassword(password), pages),
         pages);
     for (Mode mode : Mode.values()) {
-      CardKeys keys =
+      CardKeys stored =
           workspaces().stream()
               .filter(workspace -> workspace.mode() == mode)
               .findFirst()
               .map(workspace -> cards.get(workspace.workspace(), CARDS).record())
-              .map(stored -> open(stored, keyring.sealingKeys()))
               .orElse(CardKeys.NONE);
+      CardKeys keys = open(stored, keyring.sealingKeys());
+      paymentSettings
+          .providers()
+          .choice(mode)
+          .setKeyLost(!stored.secret().isEmpty() && keys.equals(CardKeys.NONE));
       if (!keys.equals(activeCardKeys.getOrDefault(mode, CardKeys.NONE))
           && !paymentSettings.providers().isFixed(mode)) {
         applyCardKeys(mode, keys);
