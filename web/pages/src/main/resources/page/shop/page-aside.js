@@ -1,8 +1,9 @@
 // @ts-check
 import { html, nothing } from 'lit';
-import { renderChosen, renderHeld } from './page-basket.js';
+import { renderChosen } from './page-basket.js';
 import { renderChoice } from './page-choice.js';
 import { listsTickets, offersWaitingList, renderNext } from './page-next.js';
+import { rest } from './page-parts.js';
 import { STATES } from './purchase-states.js';
 import { countdown } from './sale-clock.js';
 import { textsOf } from './texts.js';
@@ -52,11 +53,11 @@ function renderTimeInside({ remainingMillis, stoppedMillis, over }) {
  */
 function renderOwn(page, shows) {
   const { held, selected, till: { order, paid } } = page.shop;
-  const rest = order || paid.length > 0 ? page.needRest() : null;
+  const parts = order || paid.length > 0 ? page.needRest() : null;
   return shows.includes('basket') ? html`<section class="seats"><h2>${text('yourSeats')}</h2>
     ${selected.size > 0 ? renderChosen(page) : nothing}
-    ${held.size > 0 ? renderHeld(page) : nothing}
-    ${rest && paid.map(rest.renderBought)}</section>` : rest?.renderOrders(page);
+    ${held.size > 0 ? rest.parts?.renderHeld(page) : nothing}
+    ${parts && paid.map(parts.renderBought)}</section>` : parts?.renderOrders(page);
 }
 
 /** A demonstration is a contest until it is won. @param {Page} page */

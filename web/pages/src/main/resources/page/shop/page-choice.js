@@ -1,7 +1,7 @@
 import { html, nothing } from 'lit';
 import { renderCodeBox } from './page-code.js';
+import { renderFeesIncluded } from './page-fees.js';
 import { renderLegend } from './page-house.js';
-import { renderFeesIncluded } from './page-notes.js';
 import { rest } from './page-parts.js';
 import { textsOf } from './texts.js';
 

@@ -12,12 +12,6 @@ export function renderDeclined() {
   return html`<p class="declined"><b>${text('declined')}</b> ${text('tryAnother')}</p>`;
 }
 
-/** @param {import('./price-list.js').PriceList | null} prices */
-export function renderFeesIncluded(prices) {
-  return prices?.hasFees ? html`<p class="hint fees" id="fees-included">${prices.feePerOrder > 0
-    ? text('feesIncludedOnce', { fee: prices.short(prices.feePerOrder) }) : text('feesIncluded')}</p>` : nothing;
-}
-
 /**
  * Each displayed price includes the order fee, so several tickets cost less than their sum.
  * @param {import('./price-list.js').PriceList | null} prices

@@ -5,6 +5,7 @@ import { admissionStyle, renderDescription, renderGetTickets, renderPoster, rend
 import { confirmationStyle } from './page-confirmation.js';
 import { figuresStyle, renderFigures, renderProof, renderPulse } from './page-figures.js';
 import { footerStyle, renderFooter } from './page-footer.js';
+import { heldStyle, renderHeld } from './page-held.js';
 import { renderInterruption } from './page-interruption.js';
 import { renderLapsed } from './page-lapsed.js';
 import { reportToOpener } from './page-opener.js';
@@ -17,12 +18,12 @@ import './seatkeeper-list.js';
 import { dialogStyle, renderDialog, renderThumbnail } from './show-dialog.js';
 
 /**
- * What the buyer's page does not need for the first choice: the lists of seats and of ticket types, the payment, the confirmation,
- * the event's description, the footer, and the demo's figures.
+ * What the buyer's page does not need for the first choice: the lists of seats and of ticket types, the held places, the payment,
+ * the confirmation, the event's description, the footer, and the demo's figures.
  */
 const parts = {
-  styles: [restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle, waitingListLinkStyle],
-  CardForm, dropAddress, reportToOpener, renderBought, renderInterruption, renderLapsed, renderOrderStep, renderOrders,
+  styles: [heldStyle, restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle, waitingListLinkStyle],
+  CardForm, dropAddress, reportToOpener, renderBought, renderHeld, renderInterruption, renderLapsed, renderOrderStep, renderOrders,
   renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderJoinCategories, renderWaitingList,
   dialogStyle, renderDialog, renderThumbnail, renderFooter, renderFigures, renderProof, renderPulse,
 };

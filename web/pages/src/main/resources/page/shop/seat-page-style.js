@@ -94,32 +94,12 @@ export const style = css`
   .hint { color: var(--muted); font-size: 14px; margin: 0; }
   .hint + .mine { margin-top: 8px; }
 
-  .clock { display: flex; align-items: center; gap: 13px; margin-bottom: 14px; }
-  .clock svg { width: 42px; height: 42px; transform: rotate(-90deg); flex: none; }
-  .clock circle { fill: none; stroke-width: 4; stroke: var(--raised); }
-  .clock circle + circle { stroke: var(--accent); stroke-linecap: round; }
-  .clock.late circle + circle { stroke: var(--warn); }
-  .clock b { display: block; font-size: 21px; line-height: 1.1; font-weight: 680; font-variant-numeric: tabular-nums; }
-  .clock small { color: var(--muted); font-size: 12.5px; }
-
-  .mine em { font-style: normal; font-size: 13.5px; font-variant-numeric: tabular-nums; }
-  .type { position: relative; display: block; }
-  .types { display: grid; gap: 5px; }
-  .types select { padding: 0 5px; }
   select, input { font: inherit; font-size: 14px; color: var(--text); background: var(--panel); border: 1px solid var(--line-strong);
     border-radius: 9px; height: 44px; padding: 0 9px; min-width: 0; }
   select:focus-visible, input:focus-visible, a:focus-visible, summary:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
-  .sum { display: grid; grid-template-columns: 1fr auto; gap: 4px 12px; margin: 0 0 14px; font-size: 13.5px; color: var(--muted);
-    font-variant-numeric: tabular-nums; }
-  .sum dd { margin: 0; text-align: right; }
-  .sum b { color: var(--text); font-size: 16px; }
   .pay label, .code label { font-size: 13px; color: var(--muted); }
-  .more { display: flex; gap: 12px; align-items: center; justify-content: space-between; margin: 0 0 14px; padding: 10px 10px 10px 14px;
-    border-radius: 11px; background: var(--raised); box-shadow: inset 3px 0 0 var(--warn); }
-  .more p { margin: 0; font-size: 13.5px; }
   .declined { margin: 0 0 14px; padding: 10px 14px; border-radius: 11px; background: var(--raised); box-shadow: inset 3px 0 0 var(--warn);
     font-size: 13.5px; }
-  .more .other { flex: none; white-space: nowrap; background: var(--panel); }
   .doors { position: absolute; left: 50%; top: 50%; transform: translate(-50%, -50%); width: min(430px, calc(100% - 32px)); padding: 26px 30px;
     border-radius: 18px; background: var(--tip); box-shadow: var(--shadow), 0 0 0 1px var(--line); text-align: center; }
   .doors p { margin: 0; color: var(--muted); font-size: 13.5px; text-wrap: balance; }

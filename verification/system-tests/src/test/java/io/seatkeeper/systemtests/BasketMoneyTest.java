@@ -38,7 +38,7 @@ class BasketMoneyTest {
       async (json) => {
         const basket = JSON.parse(json);
         const [{ render }, { Basket }, { renderHeld }, { renderNext }] = await Promise.all(
-          ['lit', '/page/basket.js', '/page/page-basket.js', '/page/page-next.js'].map((name) => import(name)));
+          ['lit', '/page/basket.js', '/page/page-held.js', '/page/page-next.js'].map((name) => import(name)));
         const { shop: real, chart } = document.querySelector('seat-page');
         const held = new Map(basket.map(({ label, types }) => [chart.indexOf(label), types.length]));
         const own = Object.assign(new Basket(), { chart, prices: real.prices, held });

@@ -34,6 +34,7 @@ class EventPageActionsTest {
 
     buyer.click("#best");
     assertThat(buyer.find("#total").innerText()).isEqualTo("€134.00");
+    buyer.find("#countdown").waitFor();
     assertThat(buyer.find(".mine option:checked").allTextContents())
         .map(String::strip)
         .containsExactly("Adult €67.50", "Adult €67.50");
