@@ -28,7 +28,7 @@ export function renderAside(page) {
       ${desk.key.startsWith('pk_test_') ? html`<p class="note test">${text('testMode')}</p>` : nothing}
       ${known && !page.admission && shows.includes('prices') ? renderHeaderImage() : nothing}
       ${offersWaitingList(page) ? page.needRest()?.renderWaitingList() : nothing}
-      ${page.rivals > 0 ? renderContest(page) : nothing} ${looking ? figures : nothing}
+      ${page.rivals > 0 ? page.needRest()?.renderContest(page) : nothing} ${looking ? figures : nothing}
       ${known && (looking || state === 'choosing') ? renderTimeInside(page.shop.inside) : nothing}
       ${below ? nothing : own}
       ${known && !page.calledOff && !page.admission && shows.includes('prices') ? renderChoice(page) : nothing}
@@ -58,10 +58,4 @@ function renderOwn(page, shows) {
     ${selected.size > 0 ? renderChosen(page) : nothing}
     ${held.size > 0 ? rest.parts?.renderHeld(page) : nothing}
     ${parts && paid.map(parts.renderBought)}</section>` : parts?.renderOrders(page);
-}
-
-/** A demonstration is a contest until it is won. @param {Page} page */
-function renderContest(page) {
-  const told = { count: page.rivals };
-  return html`<h2 class="contest">${page.shop.till.paid.length > 0 ? text('youWon', told) : text('winTwoSeats', told)}</h2>`;
 }

@@ -8,6 +8,8 @@ import { textsOf } from './texts.js';
 const text = textsOf('shop');
 
 export const figuresStyle = css`
+  .contest { margin: 0; padding: 18px 24px 0; }
+  @media screen and (max-width: 860px) { .contest { padding: 12px 16px 0; } }
   .pulse { margin-left: auto; display: flex; align-items: center; gap: 8px; padding: 7px 13px 7px 11px; white-space: nowrap;
     border-radius: 99px; background: color-mix(in srgb, var(--panel) 96%, transparent);
     box-shadow: 0 0 0 1px var(--line); font-size: 12.5px; color: var(--muted); font-variant-numeric: tabular-nums; }
@@ -82,4 +84,10 @@ export function renderPulse({ age, live, fenced, stale, offline }) {
   const word = fenced ? text('stopped') : offline ? text('away') : well ? text('live') : away;
   return html`<div class="pulse ${well && !fenced ? '' : 'lost'}"
     title=${text('howOld')}><i></i><b>${word}</b>${known ? html`<span>${old}</span>` : nothing}</div>`;
+}
+
+/** A demonstration is a contest until it is won. @param {Page} page */
+export function renderContest(page) {
+  const told = { count: page.rivals };
+  return html`<h2 class="contest">${page.shop.till.paid.length > 0 ? text('youWon', told) : text('winTwoSeats', told)}</h2>`;
 }

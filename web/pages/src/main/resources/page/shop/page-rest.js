@@ -3,7 +3,7 @@ import { CardForm } from './card-form.js';
 import { dropAddress } from './mail-notice.js';
 import { admissionStyle, renderDescription, renderGetTickets, renderPoster, renderTicketTypes } from './page-admission.js';
 import { confirmationStyle } from './page-confirmation.js';
-import { figuresStyle, renderFigures, renderProof, renderPulse } from './page-figures.js';
+import { figuresStyle, renderContest, renderFigures, renderProof, renderPulse } from './page-figures.js';
 import { footerStyle, renderFooter } from './page-footer.js';
 import { heldStyle, renderHeld } from './page-held.js';
 import { renderInterruption } from './page-interruption.js';
@@ -25,7 +25,7 @@ const parts = {
   styles: [heldStyle, restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle, waitingListLinkStyle],
   CardForm, dropAddress, reportToOpener, renderBought, renderHeld, renderInterruption, renderLapsed, renderOrderStep, renderOrders,
   renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderJoinCategories, renderWaitingList,
-  dialogStyle, renderDialog, renderThumbnail, renderFooter, renderFigures, renderProof, renderPulse,
+  dialogStyle, renderDialog, renderThumbnail, renderFooter, renderContest, renderFigures, renderProof, renderPulse,
 };
 
 /** @typedef {typeof parts} Parts */

@@ -44,7 +44,6 @@ export const style = css`
   section + section { border-top: 1px solid var(--line); }
   h2 { margin: 0 0 12px; font-size: 12px; font-weight: 600; letter-spacing: .08em; text-transform: uppercase;
     color: var(--muted); }
-  .contest { margin: 0; padding: 18px 24px 0; }
   .onward { display: flex; gap: 12px; align-items: center; padding: 12px 24px 16px; border-top: 1px solid var(--line); }
   .onward p { flex: 1; min-width: 0; margin: 0; }
   .onward b { display: block; font-size: 17px; font-weight: 680; font-variant-numeric: tabular-nums; }
@@ -173,7 +172,6 @@ export const style = css`
     /* Smaller letters have some phones zoom in. */
     select, input { font-size: 16px; }
     section + section { padding-top: 0; border-top: 0; }
-    .contest { padding: 12px 16px 0; }
     .onward { padding: 10px 16px 12px; }
     .inside { padding: 8px 16px 0; }
     main .legend { display: none; }
