@@ -1,8 +1,9 @@
 // @ts-check
 import { html, nothing } from 'lit';
-import { renderChosen, renderHeld } from './page-basket.js';
+import { renderChosen } from './page-basket.js';
 import { renderChoice } from './page-choice.js';
 import { listsTickets, offersWaitingList, renderNext } from './page-next.js';
+import { rest } from './page-parts.js';
 import { STATES } from './purchase-states.js';
 import { countdown } from './sale-clock.js';
 import { textsOf } from './texts.js';
@@ -27,7 +28,7 @@ export function renderAside(page) {
       ${desk.key.startsWith('pk_test_') ? html`<p class="note test">${text('testMode')}</p>` : nothing}
       ${known && !page.admission && shows.includes('prices') ? renderHeaderImage() : nothing}
       ${offersWaitingList(page) ? page.needRest()?.renderWaitingList() : nothing}
-      ${page.rivals > 0 ? renderContest(page) : nothing} ${looking ? figures : nothing}
+      ${page.rivals > 0 ? page.needRest()?.renderContest(page) : nothing} ${looking ? figures : nothing}
       ${known && (looking || state === 'choosing') ? renderTimeInside(page.shop.inside) : nothing}
       ${below ? nothing : own}
       ${known && !page.calledOff && !page.admission && shows.includes('prices') ? renderChoice(page) : nothing}
@@ -52,15 +53,9 @@ function renderTimeInside({ remainingMillis, stoppedMillis, over }) {
  */
 function renderOwn(page, shows) {
   const { held, selected, till: { order, paid } } = page.shop;
-  const rest = order || paid.length > 0 ? page.needRest() : null;
+  const parts = order || paid.length > 0 ? page.needRest() : null;
   return shows.includes('basket') ? html`<section class="seats"><h2>${text('yourSeats')}</h2>
     ${selected.size > 0 ? renderChosen(page) : nothing}
-    ${held.size > 0 ? renderHeld(page) : nothing}
-    ${rest && paid.map(rest.renderBought)}</section>` : rest?.renderOrders(page);
-}
-
-/** A demonstration is a contest until it is won. @param {Page} page */
-function renderContest(page) {
-  const told = { count: page.rivals };
-  return html`<h2 class="contest">${page.shop.till.paid.length > 0 ? text('youWon', told) : text('winTwoSeats', told)}</h2>`;
+    ${held.size > 0 ? rest.parts?.renderHeld(page) : nothing}
+    ${parts && paid.map(parts.renderBought)}</section>` : parts?.renderOrders(page);
 }
