@@ -97,6 +97,16 @@ for (const refusal of [[403, 'DOOR_PASS_INVALID'], [403, 'DOOR_PASS_OVER'], [400
   });
 }
 
+test('should not call a listed ticket forged while it cannot learn of new keys', async () => {
+  startNode();
+  const desk = await open('pass');
+  desk.cutOff = true;
+
+  const verdict = await desk.scan(codeOf(unknown), false);
+
+  assert.deepEqual([verdict.good, verdict.reason], [false, 'unchecked']);
+});
+
 test('should drop the scans of a deleted event', async () => {
   const { phone } = await phoneRefusedWith([404, 'EVENT_UNKNOWN']);
 

@@ -47,6 +47,19 @@ describe('ended keys', () => {
       });
     }
 
+    it(`should keep the notice to a buyer who is ${state} over a reload, until it is closed`, async () => {
+      const { node, tab } = await buyerIn(state);
+      node.endKeys();
+      await tab.load();
+
+      await tab.load();
+      assert.deepEqual(tab.shop.interruption, interruption);
+
+      await tab.do((shop) => shop.refuseOffer());
+      await tab.load();
+      assert.equal(tab.shop.interruption, null);
+    });
+
     it(`should leave nothing of a buyer who is ${state} in any tab`, async () => {
       const { node, browser, tab } = await buyerIn(state);
       const other = await browser.newTab();

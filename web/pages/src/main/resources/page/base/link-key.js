@@ -32,6 +32,14 @@ export const withKey = (address, key) => (key && usesHeader()
   ? [address, { headers: { 'seatkeeper-order-key': encodeURIComponent(key) } }]
   : [withKeyInQuery(address, key), { headers: {} }]);
 
+/**
+ * Whether a node has refused a request for good. A proxy's or a firewall's error says nothing about the key.
+ * @param {Response | null} response
+ * @returns {response is Response}
+ */
+export const isRefusal = (response) => response !== null && response.status < 500 && response.status !== 429
+  && response.headers.get('content-type') === 'application/problem+json';
+
 /** The link to an order's receipt. @param {string} link to the order */
 export const receiptLink = (link) => link.replace(/[?#]|$/, '/receipt$&');
 

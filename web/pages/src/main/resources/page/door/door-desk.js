@@ -287,15 +287,21 @@ export class DoorDesk {
     if (verdict.isNew || verdict.reason === 'notOurs') {
       this.placesAt = 0;
     }
-    return verdict.reason === 'notOurs' && this.isNewerThanList(text) ? { ...verdict, reason: 'unchecked' } : verdict;
+    return verdict.reason === 'notOurs' && this.mayHaveNewerKey(text) ? { ...verdict, reason: 'unchecked' } : verdict;
   }
 
-  /** Whether a code claims to have been issued for this door since the phone got its list and keys. @param {string} text */
-  isNewerThanList(text) {
+  /** Whether a code for this door may have been signed since the phone got its list and keys. @param {string} text */
+  mayHaveNewerKey(text) {
     const code = unverifiedCode(text);
+    const places = this.events.find(({ about }) => about.number === code?.event)?.places;
+    if (!code || !places) {
+      return false;
+    }
     // A list has the time of the last change, which can be long before the phone got it.
-    return code !== null && code.seconds * 1000 > this.keysAt - KEYS_AGE_MILLIS && code.seconds * 1000 < this.clock.now() + CLOCK_ERROR_MILLIS
-      && this.events.some(({ about, places }) => about.number === code.event && code.seconds > places.seconds);
+    const isNewSale = code.seconds > places.seconds && code.seconds * 1000 > this.keysAt - KEYS_AGE_MILLIS
+      && code.seconds * 1000 < this.clock.now() + CLOCK_ERROR_MILLIS;
+    // A ticket that replaces one with an ended key keeps its time.
+    return isNewSale || (this.cutOff && Boolean(places.find(code)));
   }
 
   /** Whether a text is a barcode from another system. @param {string} text */

@@ -124,7 +124,7 @@ class DoorPage extends LitElement {
           throw refusal;
         }
         if (refusal.endsPass || refusal.code === 'EVENT_UNKNOWN') {
-          this.close(refused(refusal));
+          this.close(refusal.endsPass && this.desk.unsent > 0 ? `${refused(refusal)} ${text('keptScans')}` : refused(refusal));
         }
         if (refusal.endsPass) {
           await this.forget();

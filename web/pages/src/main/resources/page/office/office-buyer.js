@@ -15,7 +15,7 @@ export class OfficeBuyer extends OfficePart {
 
   static styles = [office, css`
     h3 { margin: 0; font-size: 16px; }
-    #person { overflow-wrap: anywhere; }
+    #person, dialog span { overflow-wrap: anywhere; }
     #person b { display: block; font-size: 17px; }
     dl { grid-template-columns: minmax(0, 1fr); gap: 0; }
     dt { margin-top: 8px; font-size: 13px; overflow-wrap: anywhere; }
@@ -43,9 +43,9 @@ export class OfficeBuyer extends OfficePart {
   save(submit) {
     submit.preventDefault();
     const typed = Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (submit.target)));
-    const { language, mails } = this.buyer;
+    const { mails } = this.buyer;
     return this.attempt(async () => {
-      this.buyer = await this.desk.put(eventPath(this.order.event, 'orders', this.order.order, 'buyer'), { ...typed, ...(language ? { language } : {}) });
+      await this.store(typed);
       this.edit(false);
       const removed = !this.buyer.mail && mails?.length && hasTickets(this.order);
       this.report('key' in this.buyer ? text('buyerReissued') : removed ? text('buyerRemoved') : text('buyerSaved'));
@@ -63,12 +63,26 @@ export class OfficeBuyer extends OfficePart {
     return /** @type {HTMLDialogElement} */ (this.renderRoot.querySelector('dialog'));
   }
 
-  reissue() {
+  /** @param {SubmitEvent} submit */
+  reissue(submit) {
+    submit.preventDefault();
+    const form = /** @type {HTMLFormElement} */ (submit.target);
+    const wrong = new FormData(form).get('address') === 'wrong';
+    form.reset();
     this.dialog.close();
     return this.attempt(async () => {
+      if (wrong) {
+        await this.store({ name: this.buyer.name, mail: '' });
+      }
       await this.desk.post(eventPath(this.order.event, 'orders', this.order.order, 'reissue'));
       this.report(text('reissued'));
     });
+  }
+
+  /** @param {object} details */
+  async store(details) {
+    const { language } = this.buyer;
+    this.buyer = await this.desk.put(eventPath(this.order.event, 'orders', this.order.order, 'buyer'), { ...details, ...(language ? { language } : {}) });
   }
 
   /** @param {string} message */
@@ -83,9 +97,20 @@ export class OfficeBuyer extends OfficePart {
     return html`<section class="card stack tight"><h3>${text('buyer')}</h3>
       ${this.editing ? this.renderForm() : this.renderPerson()} ${this.renderCheckout()}
       ${keptUntil ? html`<p class="hint">${this.order.refundDue ? text('buyerKeptUntilSettled') : text('buyerKept', { time: when(keptUntil, this.zone) })}</p>` : nothing}
-      <dialog aria-labelledby="reissuing"><div class="stack"><h2 id="reissuing">${text('reissue')}</h2><p>${text('reissueMeans')}</p>
-        <div class="line"><button class="stop" id="reissue" @click=${this.reissue}>${text('reissue')}</button>
-          <button class="plain" autofocus @click=${() => this.dialog.close()}>${text('reissueKeep')}</button></div></div></dialog></section>`;
+      ${this.renderReissue()}</section>`;
+  }
+
+  /** Neither answer is preselected, because the wrong one would send the new tickets to a stranger. */
+  renderReissue() {
+    const { mail, mails } = this.buyer;
+    const answer = (/** @type {string} */ value, /** @type {string} */ words) =>
+      html`<label class="check"><input type="radio" name="address" id="address-${value}" value=${value} required> <span>${words}</span></label>`;
+    return html`<dialog aria-labelledby="reissuing"><form class="stack" @submit=${this.reissue}>
+      <h2 id="reissuing">${text('reissue')}</h2><p>${text('reissueMeans')}</p>
+      ${mail && !mails ? html`<p>${text('reissueNoMail')}</p>` : nothing}
+      ${mail && mails ? [answer('right', text('reissueRight', { mail })), answer('wrong', text('reissueWrong'))] : nothing}
+      <div class="line"><button class="stop" id="reissue">${text('reissue')}</button>
+        <button class="plain" type="button" autofocus @click=${() => this.dialog.close()}>${text('reissueKeep')}</button></div></form></dialog>`;
   }
 
   renderPerson() {

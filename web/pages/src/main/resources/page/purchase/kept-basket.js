@@ -15,7 +15,8 @@ const PREFIX = 'seatkeeper:basket:';
  */
 /**
  * @typedef {{types?: any[], opening?: import('./till.js').Opening | null, order?: Name | null, asked?: boolean, methods?: string[], token?: string, paid?: Name[]}} Till
- * @typedef {{token?: string, held?: any[], code?: string, price?: string, source?: Record<string, string>, till?: Till}} Kept
+ * @typedef {{token?: string, held?: any[], code?: string, price?: string, source?: Record<string, string>, till?: Till,
+ *   interruption?: import('./shop-interruption.js').Interruption | null}} Kept
  * @typedef {import('./shop.js').Shop} Shop
  */
 
@@ -107,7 +108,7 @@ export class KeptBasket {
    */
   publish(kept, remainingMillis) {
     const until = Date.now() + remainingMillis;
-    const told = living({ ...kept, till: { ...kept.till, token: '' } }, until);
+    const told = living({ ...kept, interruption: null, till: { ...kept.till, token: '' } }, until);
     const before = parsed(this.browser.read(this.sharedName));
     if (!same(told, before.kept) || (told && Math.abs(until - before.until) > SAME_MILLIS)) {
       // That somebody has ended the purchase is told, too: it is not the same as a time that is over.

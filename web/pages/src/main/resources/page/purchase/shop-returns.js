@@ -17,8 +17,9 @@ export class ShopReturns {
 
   /** Keeps what is the visitor's now; answers whether it outlasts a reload. */
   keep() {
-    const { memory, basket, lease, till, code, terms, source } = this.shop;
+    const { memory, basket, lease, till, code, terms, source, interruption } = this.shop;
     return memory.write({
+      interruption,
       token: lease.token,
       held: basket.named(basket.held),
       code: terms.presaleCode,
@@ -47,6 +48,8 @@ export class ShopReturns {
     lease.token = lease.given || (kept.token ?? '');
     shop.basket.rememberTypes(kept.till?.types ?? []);
     shop.source ??= kept.source;
+    // A reload must not remove the warning against paying twice.
+    shop.interruption ??= shop.memory.read(false).interruption ?? null;
     till.remember(kept.till ?? {});
     terms.useCode(kept.code || terms.presaleCode);
     terms.learned ??= terms.learn();

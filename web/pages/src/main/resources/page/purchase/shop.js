@@ -209,6 +209,7 @@ export class Shop extends EventTarget {
     this.lapsed = null;
     this.interruption = null;
     this.offer = null;
+    this.keep();
     this.tell();
   }
 
@@ -376,6 +377,7 @@ export class Shop extends EventTarget {
    */
   async step(step, action) {
     if (this.may(step)) {
+      this.interruption = null;
       await this.attempt(action);
     }
   }

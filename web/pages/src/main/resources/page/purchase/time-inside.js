@@ -47,7 +47,7 @@ export class TimeInside {
     if (known.code === 'TOKEN_EXPIRED' || known.ofHoldToken) {
       dropEntry(event);
       this.end();
-      this.over = true;
+      this.over = !known.ofHoldToken;
     } else if (left > 0) {
       this.deadline = performance.now() + left;
       this.stoppedMillis = sale.state === 'paused' ? this.stoppedMillis ?? left : null;

@@ -7,7 +7,7 @@ import './language-choice.js';
 import { dropBankWords } from './later-cards.js';
 import './legal-links.js';
 import { renderLinkHelp } from './link-help.js';
-import { pageKey, receiptLink, withKey } from './link-key.js';
+import { isRefusal, pageKey, receiptLink, withKey } from './link-key.js';
 import './reservation-cancel.js';
 import './mail-confirmation.js';
 import './pay-instructions.js';
@@ -137,7 +137,7 @@ export class OrderPage extends LitElement {
         // The event's page finishes a card payment after 3-D Secure.
         location.replace(`/e/${encodeURIComponent(document.event)}`);
       }
-    } else if (response && response.status < 500 && response.status !== 429) {
+    } else if (isRefusal(response)) {
       this.failure = text('noSuchOrder');
       if (response.status !== 404) {
         this.takeRejection();

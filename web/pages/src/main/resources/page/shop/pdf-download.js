@@ -1,6 +1,6 @@
 // @ts-check
 import { html, nothing } from 'lit';
-import { withKey } from './link-key.js';
+import { isRefusal, withKey } from './link-key.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('common');
@@ -25,7 +25,7 @@ export function renderPdfControl(href, key, label, { id, look }) {
 async function download(href, key) {
   const response = await fetch(...withKey(href, key)).catch(() => null);
   const pdf = response?.ok ? await response.blob().catch(() => null) : null;
-  if (response?.status === 403) {
+  if (isRefusal(response) && response.status === 403) {
     // The key was withdrawn: loaded again, the page says how to get the new link.
     location.reload();
     return;

@@ -4,7 +4,7 @@ import { amountOf } from './formats.js';
 import './language-choice.js';
 import './legal-links.js';
 import { renderLinkHelp } from './link-help.js';
-import { pageKey, withKey } from './link-key.js';
+import { isRefusal, pageKey, withKey } from './link-key.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './receipt-recipient.js';
 import './receipt-sheet.js';
@@ -82,7 +82,7 @@ export class ReceiptPage extends LitElement {
       this.known = found;
       document.title = `${text('title')} ${found.receipts[0]?.number ?? found.order}`;
       again = found.state === 'unpaid' ? ASK_AGAIN_MILLIS : 0;
-    } else if (response && response.status < 500 && response.status !== 429) {
+    } else if (isRefusal(response)) {
       this.failure = response.status === 404 ? orderText('noSuchOrder') : orderText('wrongLink');
       this.rejected = response.status === 403;
       this.known = this.rejected ? null : this.known;

@@ -1,6 +1,6 @@
 // @ts-check
 import { fetchEarly } from './early-answers.js';
-import { withKey, withKeyInQuery } from './link-key.js';
+import { isRefusal, withKey, withKeyInQuery } from './link-key.js';
 
 /** Where tickets are kept for when there is no network; `ticket-worker.js` looks there. */
 const KEPT = 'seatkeeper-tickets';
@@ -25,7 +25,7 @@ export function fetchForOffline(address, key = '') {
   const response = fetchEarly(...withKey(address, key));
   const stored = new URL(withKeyInQuery(address, key), location.href);
   copies.set(stored.href, response.then((it) => (it.ok ? it.clone() : null), () => null));
-  response.then((it) => (key && it.status === 403 ? purge(key) : null)).catch(() => {});
+  response.then((it) => (key && isRefusal(it) && it.status === 403 ? purge(key) : null)).catch(() => {});
   return response;
 }
 

@@ -1,6 +1,6 @@
 // @ts-check
 import { LitElement, css, html, nothing } from 'lit';
-import { pageKey } from './link-key.js';
+import { isRefusal, pageKey } from './link-key.js';
 import { isPaid } from './order-document.js';
 import { pause, waitMillis } from './patience.js';
 import './ticket-card.js';
@@ -88,7 +88,7 @@ export class TicketList extends LitElement {
         this.take({ ...found, tickets });
         return;
       }
-      if (response && !response.ok && response.status < 500 && response.status !== 429) {
+      if (isRefusal(response)) {
         this.known = response.status === 403 ? null : this.known;
         this.tell(null);
         return;

@@ -3,7 +3,7 @@ import { LitElement, css, html, nothing } from 'lit';
 import './language-choice.js';
 import './legal-links.js';
 import { renderLinkHelp } from './link-help.js';
-import { pageKey } from './link-key.js';
+import { isRefusal, pageKey } from './link-key.js';
 import { retryAfterMillis, waitMillis } from './patience.js';
 import './ticket-card.js';
 import { fetchForOffline, forgetsSoon, keepForOffline } from './ticket-keeper.js';
@@ -98,7 +98,7 @@ export class TicketPage extends LitElement {
       this.known = found.tickets[0];
       document.title = `${text('ticket')} ${found.tickets[0].number} · ${found.eventName}`;
       keepForOffline();
-    } else if (response && response.status < 500 && response.status !== 429) {
+    } else if (isRefusal(response)) {
       this.failure = response.status === 404 ? text('noSuchTicket') : text('wrongLink');
       this.rejected = response.status === 403;
       this.known = this.rejected ? null : this.known;

@@ -41,6 +41,9 @@ async function answer(request) {
   const fresh = fetch(request).then(async (response) => {
     if (response.ok) {
       await cache.put(address, response.clone());
+    } else if (response.status === 403 && response.headers.get('content-type') !== 'application/problem+json') {
+      // A proxy or a firewall, which knows nothing of the key.
+      return kept;
     } else if (response.status === 403) {
       // The link was withdrawn.
       await cache.delete(address, { ignoreVary: true });

@@ -215,18 +215,16 @@ class MailedTicketTest {
       smtp.awaitEmail("stranger@example.org", 1);
       clerk.logIn().go("event/gala/orders/" + order.order());
 
-      clerk.click("#edit-buyer");
-      clerk.fill("office-buyer #mail", "");
-      clerk.click("office-buyer #save");
-      clerk.awaitText("The link and tickets that were emailed still work.");
-      clerk.checkLayout("office-address-removed");
       clerk.resizeToPhone();
       clerk.click("#consider-reissue");
+      clerk.click("#address-wrong");
       clerk.checkLayout("office-reissue-phone");
       clerk.click("#reissue");
 
       clerk.awaitText("The earlier link and tickets no longer work.");
       assertThat(server.get(gala.path(order, "")).json("key")).isNotEqualTo(order.key());
+      assertThat(server.get(gala.path(order, "/buyer")).body()).doesNotContain("stranger");
+      assertThat(smtp.emailsTo("stranger@example.org")).hasSize(1);
     }
   }
 

@@ -31,8 +31,8 @@ public final class BackupKeys {
 
   private final TreeMap<String, byte[]> byId;
 
-  private BackupKeys(TreeMap<String, byte[]> byId) {
-    this.byId = byId;
+  private BackupKeys(Map<String, byte[]> byId) {
+    this.byId = new TreeMap<>(byId);
   }
 
   public static BackupKeys derivedFrom(Map<String, byte[]> sealingKeys) {

@@ -51,9 +51,9 @@ import org.slf4j.LoggerFactory;
 public final class SeatkeeperServer implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(SeatkeeperServer.class);
 
-  /** Bounds the delay until a key's revocation takes effect. */
   private static final Duration PERSONAL_DATA_TIMEOUT = Duration.ofSeconds(30);
 
+  /** Bounds the delay until a key's revocation takes effect. */
   private static final long KEY_REFRESH_MILLIS = 200;
 
   private static final long TEXT_REFRESH_MILLIS = 1000;

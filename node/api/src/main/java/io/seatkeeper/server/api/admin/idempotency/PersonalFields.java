@@ -59,7 +59,7 @@ public final class PersonalFields {
       return cached;
     }
     List<Order> current =
-        returns(route, cached, Basket.class) ? baskets.of(exchange) : findOrder(body, exchange);
+        returns(route, cached, Basket.class) ? findBasket(exchange) : findOrder(body, exchange);
     for (JsonObject order : noted) {
       current.stream()
           .filter(each -> each.order().equals(order.getString("order")))
@@ -68,6 +68,18 @@ public final class PersonalFields {
           .ifPresentOrElse(values -> order.put(METADATA, values), () -> order.remove(METADATA));
     }
     return withBody(cached, body);
+  }
+
+  /** A replay matters more than its metadata, which may be in a cell that is cut off. */
+  private List<Order> findBasket(Exchange exchange) throws InterruptedException {
+    try {
+      return baskets.of(exchange);
+    } catch (ProblemException e) {
+      if (e.problem().status() < 500) {
+        throw e;
+      }
+      return List.of();
+    }
   }
 
   private List<Order> findOrder(JsonObject order, Exchange exchange) {
