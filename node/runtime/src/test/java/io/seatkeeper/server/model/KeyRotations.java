@@ -82,7 +82,9 @@ final class KeyRotations {
         // The queued email of a buyer with an address may complete the reissue with new codes.
         run.awaitTasks();
         Fault.requireEqual(
-            "tickets printed after an end stay valid", codes(run, order), printed.get(order));
+            "tickets printed after an end stay valid",
+            codes(run, order),
+            printed.getOrDefault(order, List.of()));
       }
     }
   }

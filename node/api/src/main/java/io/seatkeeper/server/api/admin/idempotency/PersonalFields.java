@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.route.Content;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -69,7 +69,7 @@ class UnsealedSecretsTest {
       assertThat(node.get("/v1/webhooks").body()).contains(new WebhookSecret(secret).text());
       assertThat(StolenBackupTest.toReplace(node))
           .containsExactly("stripe exposed", "mail exposed", "webhook exposed");
-      succeeded(node.put("/v1/connections/cards", DOCUMENTS.get("connection/cards")));
+      succeeded(node.put("/v1/connections/cards", DOCUMENTS.getOrDefault("connection/cards", "")));
       assertThat(StolenBackupTest.toReplace(node)).contains("stripe exposed");
       succeeded(node.post("/v1/webhooks/shop/secret-rotations", "{}"));
       succeeded(
