@@ -12,9 +12,12 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.api.admin.restore.LaterErasures;
+import io.seatkeeper.server.api.admin.restore.OtherBackups;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -22,6 +25,7 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.keys.StoredSigningKey;
 import io.seatkeeper.server.ticketing.personaldata.Erasure;
+import io.seatkeeper.server.ticketing.personaldata.KeptInvoice;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,6 +39,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cell that is lost, and restored from its backup or given up. */
 @Timeout(120)
@@ -204,6 +210,39 @@ class RestoredCellTest {
     assertThat(column(cells.eu.post("/v1/people/search", "{\"text\":\"example.org\"}"), "mail"))
         .containsExactly("bob@example.org");
     assertThat(cells.eu.get(ada + "/receipt").body()).contains("Example Ltd");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldKeepAnInvoicesRecipientBesideAnotherCellsBackup(boolean hasOwnLaterBackup)
+      throws Exception {
+    TestShop shop = open(cells.eu, "west", "america");
+    String ada = shop.path("/orders/" + buy(shop, "Stalls-A-1", "ada@example.org").order());
+    succeeded(cells.eu.put(ada + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
+    Path backup = cells.backUp(cells.us, "all/us-1");
+    succeeded(cells.eu.post("/v1/people/removal", "{\"mail\":\"ada@example.org\"}"));
+    awaitTrace(cells.eu);
+    cells.backUp(cells.eu, "all/eu-2");
+    if (hasOwnLaterBackup) {
+      cells.backUp(cells.us, "all/us-2");
+    }
+    cells.us.close();
+    LaterErasures erasures =
+        new OtherBackups(backup, null).readErasures(null, new FullBackup(backup).condition());
+
+    cells.us = cells.restore(backup, "us2", "america", "us", erasures);
+
+    cells.us.awaitPersonalData();
+    assertThat(cells.us.get(ada + "/buyer").body()).doesNotContain("ada@example.org");
+    Until.holds(
+        "the invoice has taken the recipient's place",
+        () ->
+            cells.us.personalData().read(PersonalDataView::all).stream()
+                .anyMatch(KeptInvoice.KIND::matches));
+    assertThat(cells.us.get(ada + "/receipt").body()).contains("Example Ltd");
+    assertThat(cells.us.personalData().read(PersonalDataView::all))
+        .filteredOn(Erasure.KIND::matches)
+        .noneMatch(trace -> Erasure.KIND.parse(trace).copy());
   }
 
   @Test

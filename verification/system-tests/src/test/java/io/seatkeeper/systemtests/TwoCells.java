@@ -11,6 +11,7 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.api.admin.restore.LaterErasures;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMove.Phase;
 import io.seatkeeper.server.http.ServerConfig;
@@ -123,11 +124,21 @@ final class TwoCells implements AutoCloseable {
 
   /** Starts a restored copy of a cell, at a new address. */
   TestServer restore(Path backup, String name, String region, String cell) throws IOException {
+    return restore(backup, name, region, cell, new LaterErasures());
+  }
+
+  TestServer restore(Path backup, String name, String region, String cell, LaterErasures erasures)
+      throws IOException {
     ServerConfig config = config(name, region, cell);
     try {
       var _ =
           ClusterRestore.restore(
-              new FullBackup(backup), SealingKeys.NONE, config.node().dataDirectory(), false, time);
+              new FullBackup(backup),
+              SealingKeys.NONE,
+              config.node().dataDirectory(),
+              false,
+              time,
+              erasures);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

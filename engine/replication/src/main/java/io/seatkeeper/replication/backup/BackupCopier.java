@@ -48,7 +48,12 @@ public final class BackupCopier {
    * @param omitted a sentence for each node folder that none of the keys has signed
    * @param unusedKeys the keys that have not signed all of the copy
    */
-  public record Report(List<String> rejected, List<String> omitted, Set<String> unusedKeys) {}
+  public record Report(List<String> rejected, List<String> omitted, Set<String> unusedKeys) {
+    /** Whether a file goes on after its last signature. */
+    public boolean hasUnsignedEnd() {
+      return rejected.stream().anyMatch(text -> text.endsWith(SignatureFile.UNSIGNED_END + "."));
+    }
+  }
 
   /** Thrown when the keys have not signed a backup, or not its newest part. */
   public static final class UnsignedException extends IOException {
@@ -90,6 +95,11 @@ public final class BackupCopier {
       throws IOException {
     List<ClusterBackupFolder> clusters = ClusterBackupFolder.listIn(backup);
     if (clusters.isEmpty()) {
+      BackupManifest.requireIn(backup);
+      if (Files.createDirectories(target).toRealPath().startsWith(backup.toRealPath())) {
+        throw new StorageException(
+            backup + " cannot be copied into itself. Work in a directory outside the backup.");
+      }
       copyTree(null, backup, target, 1);
     }
     for (ClusterBackupFolder cluster : clusters) {
@@ -249,7 +259,7 @@ public final class BackupCopier {
     long length = isSegment ? verdict.complete() : Files.size(copy);
     boolean isIntact =
         verdict.intactLength() >= length && (isSegment || !verdict.intact().isEmpty());
-    if (!isIntact) {
+    if (!isIntact && !(isSegment && hasRewrittenTail(log, file, copy, verdict))) {
       if (!Files.exists(file)) {
         throw new NoSuchFileException(file.toString());
       }
@@ -266,6 +276,22 @@ public final class BackupCopier {
       Files.write(copy, new byte[0]);
     } else if (!isIntact) {
       Files.delete(copy);
+    }
+  }
+
+  /** A power cut spoils only bytes that were signed, and none before an intact batch. */
+  private static boolean hasRewrittenTail(
+      LogBackupFolder log, Path file, Path copy, Verdict verdict) throws IOException {
+    if (verdict.intact().size() != 1
+        || verdict.intactLength() < BackupSegment.HEAD_BYTES
+        || Files.size(copy) > verdict.signedLength()) {
+      return false;
+    }
+    try (BackupSegmentReader reader =
+        new BackupSegmentReader(copy, BackupSegment.incarnationOf(copy), verdict.intactLength())) {
+      Entry last = reader.lastIntactEntry();
+      return last != null
+          && NodeLogBackup.isTailRewritten(last.position().index(), log.firstIndexAfter(file));
     }
   }
 

@@ -165,7 +165,7 @@ final class BackupSegment {
 
   /** Writes the head of a plain file, and has each batch of an encrypted one appended to it. */
   static void decrypt(Path file, OutputStream plain, BatchDecryption batches) throws IOException {
-    long incarnation = ByteBuffer.wrap(fileHeader(file)).getLong(MAGIC.length);
+    long incarnation = incarnationOf(file);
     plain.write(fileHeader(false, incarnation));
     try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
       while (true) {
@@ -181,6 +181,11 @@ final class BackupSegment {
             Arrays.copyOfRange(batch.bytes(), EntryFormat.HEADER_BYTES, batch.bytes().length));
       }
     }
+  }
+
+  /** The incarnation in a file's header, which must be complete. */
+  static long incarnationOf(Path file) throws IOException {
+    return ByteBuffer.wrap(fileHeader(file)).getLong(MAGIC.length);
   }
 
   private static byte[] fileHeader(Path file) throws IOException {

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One node's backup of one log: states, files with the subsequent entries, and the audit logs,
@@ -88,6 +90,15 @@ record LogBackupFolder(Path root, Path path) {
   boolean isEntryFile(Path file) {
     return path.equals(file.getParent())
         && ENTRIES.matcher(String.valueOf(file.getFileName())).matches();
+  }
+
+  /** The index at which the file of entries after this one begins; null if there is none. */
+  @Nullable Long firstIndexAfter(Path entryFile) throws IOException {
+    return entryFiles().entrySet().stream()
+        .filter(other -> other.getValue().compareTo(entryFile) > 0)
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(null);
   }
 
   Path inventoryFile() {

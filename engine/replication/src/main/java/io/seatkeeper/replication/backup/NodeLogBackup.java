@@ -108,8 +108,7 @@ final class NodeLogBackup {
         lastTimed = entry.wallMillis() != 0 && last.index() > lastTimed.index() ? last : lastTimed;
       }
       knownIndex = Math.max(knownIndex, last.index());
-      // After a crash, the node writes the entries of a damaged tail again, to the next file.
-      if (reader.skippedDamage() && (nextFile == null || nextFile > last.index() + 1)) {
+      if (reader.skippedDamage() && !isTailRewritten(last.index(), nextFile)) {
         damage.add("%s is damaged at entry %d.".formatted(file, last.index() + 1));
         knownIndex = Math.max(knownIndex, last.index() + 1);
       }
@@ -121,6 +120,15 @@ final class NodeLogBackup {
         case UNKNOWN -> damage.add(file + " has a damaged header, or is from another history.");
       }
     }
+  }
+
+  /**
+   * After a crash, the node writes the entries of a damaged tail again, to the next file.
+   *
+   * @param nextFile the index at which the next file begins; null if there is none
+   */
+  static boolean isTailRewritten(long lastIntactIndex, @Nullable Long nextFile) {
+    return nextFile != null && nextFile <= lastIntactIndex + 1;
   }
 
   LogBackupFolder folder() {

@@ -37,6 +37,9 @@ public record SignatureFile(Path root, Path file) {
   /** The folder in a log's folder that has the signatures, under the paths of their files. */
   public static final String FOLDER = "signatures";
 
+  /** The rejection of a file that is as it was signed, but goes on. */
+  public static final String UNSIGNED_END = "has an end that is not signed";
+
   private static final int LOG_DEPTH = 3;
   private static final Pattern LINE = Pattern.compile("((\\d{1,18}) (\\d{1,18}) (\\S+)) (.+)");
 
@@ -48,10 +51,12 @@ public record SignatureFile(Path root, Path file) {
    *
    * @param intact the ranges that are as they were signed, in order, and joined where they touch
    * @param complete the length without a last range of which only a part has been written
+   * @param signedLength the end of the last range that was signed, intact or not
    * @param signers the keys that have signed all intact ranges
    * @param rejection why the other bytes do not count, as the end of a sentence
    */
-  public record Verdict(List<Range> intact, long complete, Set<String> signers, String rejection) {
+  public record Verdict(
+      List<Range> intact, long complete, long signedLength, Set<String> signers, String rejection) {
     /** The length of the intact start of the file. */
     public long intactLength() {
       return intact.isEmpty() || intact.getFirst().start > 0 ? 0 : intact.getFirst().end;
@@ -97,6 +102,7 @@ public record SignatureFile(Path root, Path file) {
         BufferedReader lines = openLines()) {
       long size = content.size();
       long complete = size;
+      long signedLength = 0;
       for (String text = lines.readLine(); text != null; text = lines.readLine()) {
         Matcher line = LINE.matcher(text);
         if (!line.matches()) {
@@ -109,6 +115,7 @@ public record SignatureFile(Path root, Path file) {
         if (ids.isEmpty() || range.end <= reached) {
           continue;
         }
+        signedLength = Math.max(signedLength, range.end);
         if (range.end > size) {
           complete = Math.min(complete, range.start);
         } else if (digestOf(content, range).equals(line.group(4))) {
@@ -117,7 +124,11 @@ public record SignatureFile(Path root, Path file) {
               range.start <= reached ? new Range(intact.removeLast().start, range.end) : range);
         }
       }
-      return new Verdict(intact, complete, signers, keys.rejectionOf(signature));
+      String rejection =
+          intact.equals(List.of(new Range(0, signedLength)))
+              ? UNSIGNED_END
+              : keys.rejectionOf(signature);
+      return new Verdict(intact, complete, signedLength, signers, rejection);
     }
   }
 

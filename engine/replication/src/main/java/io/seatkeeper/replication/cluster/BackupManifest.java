@@ -86,13 +86,18 @@ public record BackupManifest(
         : new Signed(sha256(text), "");
   }
 
-  /** The manifest's lines without their checksum. */
-  private static String readText(Path root) throws IOException {
-    Path file = root.resolve(NAME);
-    if (!Files.isRegularFile(file)) {
+  /** Throws a {@link StorageException} unless a folder has a manifest, which may be encrypted. */
+  public static void requireIn(Path root) {
+    if (!Files.isRegularFile(file(root))) {
       throw new StorageException(
           root + " is not a complete backup: it has no manifest. Use a backup that finished.");
     }
+  }
+
+  /** The manifest's lines without their checksum. */
+  private static String readText(Path root) throws IOException {
+    requireIn(root);
+    Path file = file(root);
     String text = new String(Files.readAllBytes(file), UTF_8);
     int check = text.lastIndexOf("check ");
     if (check < 0

@@ -38,7 +38,7 @@ public final class BackupSigning {
    * Calls every node, because one may still lack a key.
    *
    * @return empty if the cluster has no sealing key yet
-   * @throws PeerRefusedException when no node responds, although all can sign
+   * @throws PeerRefusedException when no node signs, and one that may have a key does not respond
    */
   public static String request(ClusterSetup cluster, String hash) {
     byte[] request = PeerWorkerPool.request(KIND, List.of(), hash.getBytes(UTF_8));
@@ -51,20 +51,28 @@ public final class BackupSigning {
                         .peers()
                         .call(node.address(), PeerMethod.DELEGATE, request, DEADLINE_MILLIS))
             .toList();
+    int version = VersionedFeature.SEALED_SECRETS.sinceVersion();
+    return combine(calls, nodes.stream().allMatch(node -> node.build().supportsVersion(version)));
+  }
+
+  /**
+   * @param mayHaveKeys false while a node of an earlier release keeps the cluster from having any
+   */
+  static String combine(List<CompletableFuture<byte[]>> calls, boolean mayHaveKeys) {
     Set<String> words = new TreeSet<>();
-    boolean responded = false;
+    boolean allResponded = !calls.isEmpty();
     for (CompletableFuture<byte[]> call : calls) {
       try {
         words.addAll(List.of(new String(call.join(), UTF_8).split(" ", -1)));
-        responded = true;
       } catch (CompletionException e) {
+        allResponded = false;
         LOGGER.debug("A node did not sign the backup: {}", NodeHealth.rootMessage(e));
       }
     }
-    int version = VersionedFeature.SEALED_SECRETS.sinceVersion();
-    if (!responded && nodes.stream().allMatch(node -> node.build().supportsVersion(version))) {
+    String signature = String.join(" ", words).strip();
+    if (signature.isEmpty() && !allResponded && mayHaveKeys) {
       throw new PeerRefusedException("No node has signed the backup. Try again.");
     }
-    return String.join(" ", words).strip();
+    return signature;
   }
 }

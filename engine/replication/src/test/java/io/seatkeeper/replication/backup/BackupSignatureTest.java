@@ -68,7 +68,7 @@ final class BackupSignatureTest {
 
     assertThat(restore(Map.of(), false)).as("unchecked").contains("forger");
     assertThatThrownBy(() -> restore(OLD, false)).isInstanceOf(DamagedBackupException.class);
-    assertThat(report.rejected()).containsExactly(file + " does not match its signature.");
+    assertThat(report.rejected()).containsExactly(file + " has an end that is not signed.");
     assertThat(restore(OLD, true)).containsExactly("first");
   }
 
@@ -173,6 +173,63 @@ final class BackupSignatureTest {
 
     assertThat(restore(OLD, false)).containsExactlyInAnyOrder("first", "second", "third", "fourth");
     assertThat(report.rejected()).isEmpty();
+  }
+
+  @Test
+  void shouldAcceptABatchThatAPowerCutHasZeroedOnlyOnceItIsWrittenAgain() throws Exception {
+    try (Node node = openNode();
+        ContinuousBackup backup = startBackup(node, () -> BackupKeys.derivedFrom(OLD))) {
+      node.shard().submit(Request.unkeyed(workspace("first"))).join();
+      Until.holds("the first batch is written", () -> backup.copiedWallMillis() > 0);
+      node.shard().submit(Request.unkeyed(workspace("second"))).join();
+    }
+    Path file = newestSegment();
+    String batch = Files.readAllLines(log().signaturesOf(file).path()).getLast();
+    byte[] bytes = Files.readAllBytes(file);
+    Arrays.fill(bytes, Integer.parseInt(batch.split(" ", -1)[0]), bytes.length, (byte) 0);
+    Files.write(file, bytes);
+    assertThatThrownBy(() -> restore(OLD, false)).isInstanceOf(DamagedBackupException.class);
+    assertThat(report.rejected()).containsExactly(file + " does not match its signature.");
+
+    backUp(OLD, "third");
+
+    assertThat(restore(OLD, false)).containsExactlyInAnyOrder("first", "second", "third");
+    assertThat(report.rejected()).isEmpty();
+  }
+
+  @Test
+  void shouldRejectAChangedBatchThatTheNextFileDoesNotRepeat() throws Exception {
+    backUp(OLD, "first");
+    Path file = newestSegment();
+    backUp(OLD, "second");
+    byte[] bytes = Files.readAllBytes(file);
+    bytes[bytes.length - 1] ^= 1;
+    Files.write(file, bytes);
+
+    report =
+        new BackupCopier(null, BackupKeys.derivedFrom(OLD))
+            .copy(folder, root.resolve("copy"), false);
+
+    assertThat(report.rejected()).containsExactly(file + " does not match its signature.");
+  }
+
+  @Test
+  void shouldCopyNothingOfAFolderThatIsNoBackup() throws Exception {
+    Files.writeString(folder.resolve("letter"), "private");
+
+    assertThatThrownBy(() -> restore(OLD, false)).hasMessageContaining("it has no manifest");
+    assertThat(root)
+        .isDirectoryNotContaining(
+            copy -> !copy.equals(folder) && Files.exists(copy.resolve("letter")));
+  }
+
+  @Test
+  void shouldNotCopyABackupIntoItself() throws Exception {
+    Files.writeString(folder.resolve("manifest"), "");
+    BackupCopier copier = new BackupCopier(null, BackupKeys.derivedFrom(OLD));
+
+    assertThatThrownBy(() -> copier.copy(folder, folder.resolve("scratch"), false))
+        .hasMessageContaining("cannot be copied into itself");
   }
 
   private void backUp(Map<String, byte[]> keys, String workspace) {

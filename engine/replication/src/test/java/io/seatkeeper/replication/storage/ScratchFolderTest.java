@@ -24,6 +24,15 @@ final class ScratchFolderTest {
   }
 
   @Test
+  void shouldDeleteTheRemainsOfAKilledCommandWhereverTheNextOneWorks() throws IOException {
+    Path killed = Files.createDirectories(parent.resolve("seatkeeper-scratch-1/files/data"));
+
+    try (ScratchFolder _ = ScratchFolder.createIn(parent)) {
+      assertThat(killed).doesNotExist();
+    }
+  }
+
+  @Test
   void shouldDeleteOnlyTheRemainsOfEndedCommands() throws IOException {
     Path killed = Files.createDirectories(parent.resolve("seatkeeper-scratch-1/files/backup"));
     Path other = Files.createDirectories(parent.resolve("other/files"));

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -35,6 +36,13 @@ import picocli.CommandLine.Option;
 /** The options that name a backup to read, and the scratch space for decrypting it. */
 final class BackupInput {
   private static final int MAX_READS = 3;
+  private static final String UNSIGNED_END =
+      "The backup's end is not signed, which counts as damage. If it was copied while a node wrote"
+          + " to it, copy its 'signatures' folders again. ";
+  private static final String OMITTED_FOLDERS =
+      " The subfolders that these keys have not signed may cover the time. If you trust the"
+          + " storage, add the old line of sealing.keys to the file, or omit --sealing-keys for a"
+          + " time before feature version 31.";
 
   @Option(
       names = "--from",
@@ -112,7 +120,6 @@ final class BackupInput {
                 + " is not a directory that this user can write. Specify one for the backup's"
                 + " unencrypted copy: --scratch DIR.");
       }
-      ScratchFolder.deleteAbandoned(parent);
       return parent;
     }
   }
@@ -238,7 +245,7 @@ final class BackupInput {
                 + ". That is normal if it is older than they are. If somebody may have the other"
                 + " keys, remove their lines from the file, and repeat this command.");
       }
-      return read(plain, report.rejected(), reading);
+      return read(plain, report, reading);
     } catch (StorageException e) {
       String message = String.valueOf(e.getMessage());
       throw new StorageException(message.replace(plain.toString(), backup.toString()), e);
@@ -249,7 +256,7 @@ final class BackupInput {
   private int readLive(Path folder, Reading reading) throws IOException, InterruptedException {
     for (int attempt = 1; ; attempt++) {
       try {
-        return read(folder, List.of(), reading);
+        return read(folder, new BackupCopier.Report(List.of(), List.of(), Set.of()), reading);
       } catch (NoSuchFileException | StorageException e) {
         if (attempt == MAX_READS
             || !(e instanceof NoSuchFileException || e.getCause() instanceof NoSuchFileException)) {
@@ -262,13 +269,14 @@ final class BackupInput {
   }
 
   /**
-   * @param rejected a sentence for each file that is not as it was signed, which counts as damage
+   * @param signatures what they have shown; a file that is not as it was signed counts as damage
    */
-  private int read(Path folder, List<String> rejected, Reading reading)
+  private int read(Path folder, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
+    List<String> rejected = signatures.rejected();
     warn(folder, rejected);
     try {
-      BackupSource source = openSource(folder, reading.wanted, reading.noTime);
+      BackupSource source = openSource(folder, signatures, reading);
       BackupCondition found = source.condition();
       warn(folder, found.damage());
       warn(folder, found.losses());
@@ -282,7 +290,8 @@ final class BackupInput {
       printCoverage(e.condition(), System.err);
       throw new CommandException(
           ExitCode.BROKEN,
-          e.getMessage()
+          (signatures.hasUnsignedEnd() ? UNSIGNED_END : "")
+              + e.getMessage()
               + (acceptLoss
                   ? " Use an earlier time, or another backup."
                   : " Use another backup, or add --accept-loss to continue with what is intact."),
@@ -311,13 +320,20 @@ final class BackupInput {
                             : ": good up to " + formatTime(millis) + ".")));
   }
 
-  private BackupSource openSource(Path backup, @Nullable Instant wanted, CommandException noTime)
+  private BackupSource openSource(Path backup, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
+    Instant wanted = reading.wanted;
     if (RestorePoint.isContinuousBackup(backup)) {
-      return RestorePoint.find(backup, wanted == null ? null : wanted.toEpochMilli(), acceptLoss);
+      try {
+        return RestorePoint.find(backup, wanted == null ? null : wanted.toEpochMilli(), acceptLoss);
+      } catch (StorageException e) {
+        throw wanted == null || signatures.omitted().isEmpty()
+            ? e
+            : new StorageException(e.getMessage() + OMITTED_FOLDERS, e);
+      }
     }
     if (wanted != null) {
-      throw noTime;
+      throw reading.noTime;
     }
     return new FullBackup(backup);
   }

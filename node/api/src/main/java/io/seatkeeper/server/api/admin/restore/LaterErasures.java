@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.shop.buyers.ErasedRecords;
 import io.seatkeeper.server.ticketing.personaldata.Erasure;
 import io.seatkeeper.server.ticketing.personaldata.KeptInvoice;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +27,10 @@ import java.util.stream.Collectors;
  * names are unique to an installation, so the backups of others change nothing.
  */
 public final class LaterErasures {
+  private static final String AWAITS_CELL =
+      "Some invoices' recipients were erased after the backup. That is repeated once this cell"
+          + " reaches another. If none is left, repeat it yourself.";
+
   private final List<Source> sources = new ArrayList<>();
   private final List<String> notices = new ArrayList<>();
 
@@ -56,7 +61,7 @@ public final class LaterErasures {
   /** Reports a backup that may record erasures, but could not be read. */
   void addUnreadable(Path backup, String reason) {
     notices.add(
-        "Erasures that only %s records are not repeated, because it could not be read: %s"
+        "Erasures that only %s records are not repeated where it could not be read: %s"
             .formatted(backup, reason));
   }
 
@@ -69,8 +74,11 @@ public final class LaterErasures {
     cluster.apply(
         NodeIdentity.PEOPLE, new SwitchBehaviour(VersionedFeature.RETENTION_REVIEW.sinceVersion()));
     int erased = 0;
-    for (Source source : sources) {
-      erased += repeat(cluster, source);
+    // A group's home comes first, because only its backup has the invoices.
+    for (boolean copies : List.of(false, true)) {
+      for (Source source : sources) {
+        erased += repeat(cluster, source, copies);
+      }
     }
     if (erased > 0) {
       cluster.notices.add(
@@ -78,12 +86,19 @@ public final class LaterErasures {
     }
   }
 
-  private static int repeat(OfflineCluster cluster, Source source) throws IOException {
+  private static int repeat(OfflineCluster cluster, Source source, boolean copies)
+      throws IOException {
     Map<Name, PersonalDataRecord> restored = byName(cluster.personalData());
     List<PersonalDataRecord> traces =
         source.traces.stream()
+            .filter(trace -> Erasure.KIND.parse(trace).copy() == copies)
             .filter(trace -> Erasure.KIND.parse(trace).isLaterThan(restored.get(trace.name())))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (copies
+        && traces.removeIf(trace -> concernsAnInvoice(trace, restored))
+        && !cluster.notices.contains(AWAITS_CELL)) {
+      cluster.notices.add(AWAITS_CELL);
+    }
     Set<Name> named = traces.stream().map(LaterErasures::erasedName).collect(Collectors.toSet());
     List<Name> erased =
         ErasedRecords.among(restored.values(), named).stream()
@@ -100,10 +115,19 @@ public final class LaterErasures {
                   name.workspace(), name.kind(), name.key(), PersonalDataChange.ANY_REVISION)
               .toCommand());
     }
+    Set<Name> present = restored.values().stream().map(Erasure::nameOf).collect(Collectors.toSet());
     // The traces serve the next restore, after their own backup has expired.
     for (PersonalDataRecord trace : traces) {
-      copy(cluster, trace);
+      Erasure erasure = Erasure.KIND.parse(trace);
       Name name = erasedName(trace);
+      store(
+          cluster,
+          Erasure.KIND.put(
+              trace.workspace(),
+              trace.key(),
+              PersonalDataChange.ANY_REVISION,
+              trace.endsWallMillis(),
+              erasure.inCell(!copies || present.contains(name))));
       PersonalDataRecord invoice =
           source.invoices.get(new Name(name.workspace(), KeptInvoice.KIND.name(), name.key()));
       if (invoice != null) {
@@ -113,19 +137,35 @@ public final class LaterErasures {
     return erased.size();
   }
 
+  /**
+   * Whether a trace decides on the invoice of a restored recipient. Another cell has no invoice to
+   * copy, so the running cell repeats such an erasure, and makes the invoice from the order.
+   */
+  private static boolean concernsAnInvoice(
+      PersonalDataRecord trace, Map<Name, PersonalDataRecord> restored) {
+    Erasure erasure = Erasure.KIND.parse(trace);
+    return (erasure.invoiceKept() || erasure.kind().equals(KeptInvoice.KIND.name()))
+        && restored.containsKey(
+            new Name(trace.workspace(), ReceiptRecipientStore.KIND.name(), erasure.key()));
+  }
+
   private static Name erasedName(PersonalDataRecord trace) {
     return Erasure.KIND.parse(trace).erasedName(trace.workspace());
   }
 
   private static void copy(OfflineCluster cluster, PersonalDataRecord record) throws IOException {
-    PersonalDataChange change =
+    store(
+        cluster,
         new PersonalDataChange(
             record.workspace(),
             record.kind(),
             record.key(),
             PersonalDataChange.ANY_REVISION,
             record.endsWallMillis(),
-            record.bytes());
+            record.bytes()));
+  }
+
+  private static void store(OfflineCluster cluster, PersonalDataChange change) throws IOException {
     if (cluster.tryApply(NodeIdentity.PEOPLE, change.toCommand()) instanceof Refused) {
       cluster.notices.add(
           "Personal data is at its limit, so invoices of erased buyers may lack their recipients.");

@@ -71,7 +71,7 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
     }
     for (Path backup : backups) {
       try {
-        read(backup).forEach(erasures::add);
+        read(backup, erasures).forEach(erasures::add);
       } catch (IOException | RuntimeException e) {
         erasures.addUnreadable(backup, String.valueOf(e.getMessage()));
       }
@@ -88,7 +88,8 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
         && manifest.toFile().lastModified() >= (ownFile == 0 ? end : Math.min(end, ownFile));
   }
 
-  private List<PersonalDataView> read(Path backup) throws IOException, InterruptedException {
+  private List<PersonalDataView> read(Path backup, LaterErasures erasures)
+      throws IOException, InterruptedException {
     BackupDecryption decryption = null;
     if (BackupDecryption.isNeeded(backup)) {
       if (keys == null || keys.identity == null) {
@@ -101,7 +102,9 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
     }
     Path plain = Files.createTempDirectory(keys.scratch, "backup");
     try {
-      var _ = new BackupCopier(decryption, keys.signatures).copyPersonalData(backup, plain);
+      BackupCopier.Report report =
+          new BackupCopier(decryption, keys.signatures).copyPersonalData(backup, plain);
+      report.rejected().forEach(reason -> erasures.addUnreadable(backup, reason));
       return readPlain(plain);
     } finally {
       DurableFiles.deleteTree(plain);

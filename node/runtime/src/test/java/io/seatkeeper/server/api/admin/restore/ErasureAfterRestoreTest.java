@@ -8,12 +8,14 @@ import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.keys.SealingKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -99,6 +101,35 @@ class ErasureAfterRestoreTest {
     Files.writeString(damaged.resolve("manifest"), "torn");
 
     assertThat(restoreOld(false).notices()).anyMatch(notice -> notice.contains(damaged.toString()));
+  }
+
+  @Test
+  void shouldNameABackupWithARejectedSignatureAndRepeatItsIntactErasures() throws Exception {
+    server.server().startBackup(continuous, "n1");
+    succeeded(server.post("/v1/people/removal", ADA));
+    SealingKeys keys = SavedKeys.of(server);
+    server.closeWithBackup();
+    Path entries;
+    try (Stream<Path> files = Files.walk(continuous.folder())) {
+      entries =
+          files
+              .filter(file -> file.toString().contains("/people/entries-"))
+              .sorted()
+              .toList()
+              .getLast();
+    }
+    Files.write(entries, new byte[100], StandardOpenOption.APPEND);
+    FullBackup source = new FullBackup(old);
+
+    LaterErasures erasures =
+        new OtherBackups(old, new OtherBackups.Keys(null, keys.backupKeys(), root))
+            .readErasures(continuous, source.condition());
+
+    assertThat(
+            ClusterRestore.restore(source, keys, root.resolve("new"), true, time, erasures)
+                .notices())
+        .anyMatch(notice -> notice.contains(entries + " has an end that is not signed"))
+        .anyMatch(notice -> notice.contains("erased again"));
   }
 
   @Test

@@ -102,7 +102,8 @@ class ForgedBackupTest {
       byte[] intact = Files.readAllBytes(file);
       Files.write(file, (new String(intact, ISO_8859_1) + "the forger's").getBytes(ISO_8859_1));
 
-      assertThat(check(backup).rejected()).containsExactly(file + " does not match its signature.");
+      assertThat(check(backup).rejected())
+          .containsExactly(file + " has an end that is not signed.");
       for (Path copy : files(folder.resolve("copy"))) {
         assertThat(Files.readString(copy, ISO_8859_1)).doesNotContain("the forger's");
       }
