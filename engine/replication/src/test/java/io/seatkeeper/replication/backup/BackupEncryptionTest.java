@@ -50,7 +50,7 @@ final class BackupEncryptionTest {
   void shouldPredictTheSizeOfAFileAndDecryptIt(int size) throws Exception {
     byte[] content = new byte[size];
     new Random(size).nextBytes(content);
-    Path encrypted = Files.createDirectory(root.resolve("encrypted")).resolve("file");
+    Path encrypted = emptyBackup().resolve("file");
 
     encryption.copy(Files.write(root.resolve("file"), content), encrypted);
 
@@ -122,8 +122,14 @@ final class BackupEncryptionTest {
         .hasMessageContaining("age-keygen -pq=false");
   }
 
-  private Path encryptedFile() throws IOException {
+  private Path emptyBackup() throws IOException {
     Path folder = Files.createDirectory(root.resolve("encrypted"));
+    Files.createFile(folder.resolve("manifest"));
+    return folder;
+  }
+
+  private Path encryptedFile() throws IOException {
+    Path folder = emptyBackup();
     encryption.copy(Files.write(root.resolve("file"), new byte[100_000]), folder.resolve("file"));
     return folder;
   }
