@@ -76,6 +76,8 @@ final class BackupInput {
   @FunctionalInterface
   interface BackupAction {
     /**
+     * Reads a backup, and returns the exit code.
+     *
      * @param scratch a private directory that is deleted afterwards
      */
     int run(BackupSource source, BackupCondition condition, Path scratch)
@@ -86,6 +88,8 @@ final class BackupInput {
   @FunctionalInterface
   interface ScratchParent {
     /**
+     * Creates the folder to work in.
+     *
      * @param isSecret whether the folder gets a decrypted backup or sealing keys
      */
     Path prepare(boolean isSecret) throws IOException;
@@ -269,7 +273,9 @@ final class BackupInput {
   }
 
   /**
-   * @param signatures what they have shown; a file that is not as it was signed counts as damage
+   * Reads the backup in a folder, and returns the exit code.
+   *
+   * @param signatures the result of their check; a file that is not as it was signed counts as damage
    */
   private int read(Path folder, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
