@@ -97,10 +97,10 @@ for (const refusal of [[403, 'DOOR_PASS_INVALID'], [403, 'DOOR_PASS_OVER'], [400
   });
 }
 
-test('should not call a listed ticket forged while it cannot learn of new keys', async () => {
+test('should not call a listed ticket forged while it cannot learn of new keys', async (t) => {
   startNode();
   const desk = await open('pass');
-  desk.cutOff = true;
+  t.mock.method(Date, 'now', () => (NOW_SECONDS + 900) * 1000);
 
   const verdict = await desk.scan(codeOf(unknown), false);
 

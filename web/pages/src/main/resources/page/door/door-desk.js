@@ -27,6 +27,8 @@ const CLOCK_ERROR_MILLIS = 3_600_000;
 /** How old the keys may be when they arrive. */
 const KEYS_AGE_MILLIS = 15_000;
 
+const OFFLINE_AFTER_MILLIS = 12_000;
+
 /**
  * Gives null if a request needs an unreachable cell, so that the events of other cells still synchronise.
  * @template T
@@ -83,6 +85,10 @@ export class DoorDesk {
   /** Whether the phone knows who may come in. */
   get isReady() {
     return Boolean(this.check?.isReady) && this.events.length > 0 && this.events.every(({ places }) => places.seconds > 0);
+  }
+
+  get offline() {
+    return this.cutOff || Date.now() - this.heardAt > OFFLINE_AFTER_MILLIS;
   }
 
   get unsent() {
@@ -301,7 +307,7 @@ export class DoorDesk {
     const isNewSale = code.seconds > places.seconds && code.seconds * 1000 > this.keysAt - KEYS_AGE_MILLIS
       && code.seconds * 1000 < this.clock.now() + CLOCK_ERROR_MILLIS;
     // A ticket that replaces one with an ended key keeps its time.
-    return isNewSale || (this.cutOff && Boolean(places.find(code)));
+    return isNewSale || (this.offline && Boolean(places.find(code)));
   }
 
   /** Whether a text is a barcode from another system. @param {string} text */

@@ -11,11 +11,8 @@ import { textsOf } from './texts.js';
 
 const text = textsOf('door');
 
-const OFFLINE_AFTER_MILLIS = 12_000;
-
 /** Whether the node is heard, and what it has not got yet. @param {Desk} desk */
-export function renderNetwork({ heardAt, unsent, cutOff }) {
-  const offline = cutOff || Date.now() - heardAt > OFFLINE_AFTER_MILLIS;
+export function renderNetwork({ offline, unsent }) {
   return html`<span id="network" class=${offline ? 'offline' : ''}><i aria-hidden="true">${offline ? '○' : '●'}</i>
     ${offline ? text('offline') : text('online')} ${unsent > 0 ? text('unsent', { count: unsent }) : nothing}</span>`;
 }

@@ -63,12 +63,16 @@ export class OfficeBuyer extends OfficePart {
     return /** @type {HTMLDialogElement} */ (this.renderRoot.querySelector('dialog'));
   }
 
+  considerReissue() {
+    this.dialog.querySelector('form')?.reset();
+    this.dialog.showModal();
+  }
+
   /** @param {SubmitEvent} submit */
   reissue(submit) {
     submit.preventDefault();
     const form = /** @type {HTMLFormElement} */ (submit.target);
     const wrong = new FormData(form).get('address') === 'wrong';
-    form.reset();
     this.dialog.close();
     return this.attempt(async () => {
       if (wrong) {
@@ -120,7 +124,7 @@ export class OfficeBuyer extends OfficePart {
         ${mails && mail && hasTickets(this.order) && !this.deleted
           ? html`<button class="plain small" id="send-tickets" ?disabled=${this.busy} @click=${this.sendTickets}>${text('sendTickets')}</button>` : nothing}
         ${hasTickets(this.order) && !this.deleted
-          ? html`<button class="plain small" id="consider-reissue" ?disabled=${this.busy} @click=${() => this.dialog.showModal()}>${text('reissue')}</button>` : nothing}</div>`;
+          ? html`<button class="plain small" id="consider-reissue" ?disabled=${this.busy} @click=${this.considerReissue}>${text('reissue')}</button>` : nothing}</div>`;
   }
 
   renderForm() {

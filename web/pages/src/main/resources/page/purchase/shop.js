@@ -173,7 +173,7 @@ export class Shop extends EventTarget {
   toggle(object, quantity = 1) {
     this.basket.toggle(object, quantity);
     this.lapsed = null;
-    this.interruption = null;
+    this.dismiss();
     this.priceWatch.notice = '';
     this.tell();
   }
@@ -207,10 +207,17 @@ export class Shop extends EventTarget {
 
   refuseOffer() {
     this.lapsed = null;
-    this.interruption = null;
+    this.dismiss();
     this.offer = null;
-    this.keep();
     this.tell();
+  }
+
+  /** Removes the notice of an interruption, also for a reload. */
+  dismiss() {
+    if (this.interruption) {
+      this.interruption = null;
+      this.keep();
+    }
   }
 
   // ---- holding ----
@@ -377,7 +384,7 @@ export class Shop extends EventTarget {
    */
   async step(step, action) {
     if (this.may(step)) {
-      this.interruption = null;
+      this.dismiss();
       await this.attempt(action);
     }
   }
@@ -390,7 +397,7 @@ export class Shop extends EventTarget {
     if (this.orderFirst) {
       this.say(this.orderFirst, 'warn');
     } else {
-      this.interruption = null;
+      this.dismiss();
       await this.attempt(action);
     }
   }
