@@ -67,7 +67,7 @@ class LinksDuringUpgradeTest {
       page.waitForDownload(() -> page.locator("#print").first().click());
       assertThat(page.url()).contains(keptInAddress);
       page.locator("#receipt").click();
-      page.waitForDownload(() -> page.locator("a.paper").click());
+      page.waitForDownload(() -> page.locator("button.paper").click());
       return requests.stream().map(Request::url).filter(each -> each.contains("/orders/")).toList();
     }
   }
