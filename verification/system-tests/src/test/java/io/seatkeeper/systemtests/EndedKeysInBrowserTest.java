@@ -95,7 +95,7 @@ class EndedKeysInBrowserTest {
     Until.holds(
         "the newest email opens the order",
         () -> {
-          String[] link = linkIn(smtp.emailsTo(ADA).getLast(), "/o/").split(".*/|#");
+          String[] link = linkIn(smtp.emailsTo(ADA).getLast(), "/o/").split(".*/|#", -1);
           String path = "/v1/events/gala/orders/" + link[1] + "/tickets?" + link[2];
           return gala.anonymous("GET", path, null).body().contains("\"valid\"");
         });
