@@ -275,7 +275,8 @@ final class BackupInput {
   /**
    * Reads the backup in a folder, and returns the exit code.
    *
-   * @param signatures the result of their check; a file that is not as it was signed counts as damage
+   * @param signatures the result of their check; a file that is not as it was signed counts as
+   *     damage
    */
   private int read(Path folder, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
