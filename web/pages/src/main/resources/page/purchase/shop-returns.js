@@ -49,7 +49,7 @@ export class ShopReturns {
     shop.basket.rememberTypes(kept.till?.types ?? []);
     shop.source ??= kept.source;
     // A reload must not remove the warning against paying twice.
-    shop.interruption ??= shop.memory.read(false).interruption ?? null;
+    shop.interruption ??= kept.interruption ?? null;
     till.remember(kept.till ?? {});
     terms.useCode(kept.code || terms.presaleCode);
     terms.learned ??= terms.learn();
