@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The network between the model's cells, and the step that cuts it. */
 final class CellLinks implements AutoCloseable {
@@ -68,13 +69,14 @@ final class CellLinks implements AutoCloseable {
             .filter(node -> node.equals(source) == atSource)
             .findFirst()
             .orElseThrow();
+    AtomicBoolean over = new AtomicBoolean();
     try (var _ =
         watched
             .shard()
             .subscribe(
                 (_, _, _, _) -> {
                   if (phaseIn(watched, group) == phase) {
-                    links.values().forEach(SlowLink::cut);
+                    cutUnless(over);
                   }
                 })) {
       source.moveToCellDirectly(group, Resharding.otherCell(run, event));
@@ -84,7 +86,7 @@ final class CellLinks implements AutoCloseable {
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     } finally {
-      links.values().forEach(SlowLink::heal);
+      heal(over);
     }
     run.node.awaitCells();
     Until.holds(
@@ -92,6 +94,18 @@ final class CellLinks implements AutoCloseable {
         () -> run.node.cells().stream().allMatch(node -> phaseIn(node, group).isSettled()));
     run.node.advance(Resharding.MARGIN);
     run.moments.clear();
+  }
+
+  /** A listener may still be running when its step ends, and must not cut the healed link. */
+  private synchronized void cutUnless(AtomicBoolean over) {
+    if (!over.get()) {
+      links.values().forEach(SlowLink::cut);
+    }
+  }
+
+  private synchronized void heal(AtomicBoolean over) {
+    over.set(true);
+    links.values().forEach(SlowLink::heal);
   }
 
   private static Phase phaseIn(TestServer node, String group) {
