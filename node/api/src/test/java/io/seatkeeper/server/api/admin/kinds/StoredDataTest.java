@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,13 +51,18 @@ class StoredDataTest {
   }
 
   private static List<String> declared(String type) throws IOException {
-    Pattern declaration = Pattern.compile("new " + type + "<>\\(\\s*\"(.+?)\"");
+    // The name is a literal, or a constant that is spelled like it.
+    Pattern declaration =
+        Pattern.compile("new " + type + "<>\\(\\s*(?:\"(.+?)\"|\\w+\\.([A-Z]+),)");
     List<String> names = new ArrayList<>();
     for (Path source : Repository.mainSources("node")) {
       declaration
           .matcher(Files.readString(source))
           .results()
-          .forEach(each -> names.add(each.group(1)));
+          .map(
+              each ->
+                  each.group(1) != null ? each.group(1) : each.group(2).toLowerCase(Locale.ROOT))
+          .forEach(names::add);
     }
     return names;
   }
