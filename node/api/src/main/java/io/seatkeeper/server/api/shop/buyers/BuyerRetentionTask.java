@@ -102,19 +102,23 @@ public final class BuyerRetentionTask {
   }
 
   public ScheduledTask start(Scheduler scheduler) {
+    long firstRoundNanos = time.nanos() + Duration.ofMillis(INTERVAL_MILLIS).toNanos();
     return PeriodicTask.onceReadyThenEvery(
         scheduler,
         INTERVAL_MILLIS,
         "buyer-upkeep",
         personalData::isOpen,
-        this::resume,
+        () -> resume(firstRoundNanos),
         this::runRound);
   }
 
-  /** The cluster may have stopped before it had applied a new rule. */
-  private void resume() throws InterruptedException {
-    if (shards.catalogue().read(ShardView::workspaces).stream()
-        .anyMatch(each -> retention.ruleChangedWallMillis(each.workspace()) > 0)) {
+  /**
+   * The cluster may have stopped before it had applied a new rule, or a round may be due by now.
+   */
+  private void resume(long firstRoundNanos) throws InterruptedException {
+    if (time.nanos() - firstRoundNanos >= 0
+        || shards.catalogue().read(ShardView::workspaces).stream()
+            .anyMatch(each -> retention.ruleChangedWallMillis(each.workspace()) > 0)) {
       runRound();
     }
   }

@@ -43,9 +43,9 @@ class ArchivedEventTest {
   private static final Duration PAST = Duration.ofDays(40);
   private static final String ARCHIVES = "audit/archive";
 
-  /** Streams, files that say when they were made, and the node's own state. */
+  /** Streams, files and links that say when they were made, and the node's own state. */
   private static final Pattern VARYING =
-      Pattern.compile(".*(/stream|}/changes|\\.xlsx|\\.pdf|\\.sqlite)|/v1/cluster.*");
+      Pattern.compile(".*(/stream|}/changes|/preview-link|\\.xlsx|\\.pdf|\\.sqlite)|/v1/cluster.*");
 
   /** A request's id, the clock, log positions and the last minutes' sales. */
   private static final Pattern OF_THE_MOMENT =
