@@ -100,7 +100,7 @@ class DoorPage extends LitElement {
     } catch (refusal) {
       // The list may come later; a door that nobody opens cannot.
       if (!this.desk.isOpen) {
-        this.close(refusal instanceof DoorRefusal ? refused(refusal) : text('noStore'));
+        this.close(refusal instanceof DoorRefusal ? refusedAtStart(refusal) : text('noStore'));
       }
     }
     this.requestUpdate();
@@ -322,6 +322,11 @@ class DoorPage extends LitElement {
     await this.updateComplete;
     /** @type {HTMLInputElement | null} */ (this.querySelector('#seat'))?.focus();
   }
+}
+
+/** A code that has never worked on this phone may just be incomplete. @param {DoorRefusal} refusal */
+function refusedAtStart(refusal) {
+  return refusal.code === 'DOOR_PASS_INVALID' ? text('noPass') : refused(refusal);
 }
 
 /** @param {DoorRefusal} refusal */

@@ -14,7 +14,6 @@ export class ReceiptRecipient extends LitElement {
     recipient: { attribute: false },
     busy: { state: true },
     failed: { state: true },
-    fixed: { state: true },
   };
 
   static styles = css`
@@ -38,8 +37,6 @@ export class ReceiptRecipient extends LitElement {
     this.recipient = undefined;
     this.busy = false;
     this.failed = false;
-    /** Whether the buyer has been erased, and the invoice is kept for the seller's books. */
-    this.fixed = false;
   }
 
   /** @param {SubmitEvent} submit */
@@ -57,18 +54,17 @@ export class ReceiptRecipient extends LitElement {
     const { code } = await response?.json().catch(() => null) ?? {};
     this.busy = false;
     this.failed = !response?.ok;
-    this.fixed = code === 'SECRET_KEY_NEEDED';
     if (!this.failed) {
       this.dispatchEvent(new CustomEvent('kept'));
-    } else if (code === 'ORDER_KEY_NEEDED') {
+    } else if (code === 'ORDER_KEY_NEEDED' || code === 'SECRET_KEY_NEEDED') {
       this.dispatchEvent(new CustomEvent('rejected'));
     }
   }
 
   render() {
     const { recipient, busy } = this;
-    if (this.fixed) {
-      return html`<p id="fixed" role="alert">${text('recipientFixed')}</p>`;
+    if (recipient?.retained) {
+      return html`<p id="fixed" role="status">${text('recipientFixed')}</p>`;
     }
     return html`<details><summary>${text('change')}</summary>
       <form @submit=${this.keep}>

@@ -6,7 +6,7 @@ import { renderPdfControl } from './pdf-download.js';
 import { textsOf } from './texts.js';
 
 /**
- * @typedef {{name: string, address: string, vatNumber: string}} Recipient
+ * @typedef {{name: string, address: string, vatNumber: string, retained?: boolean}} Recipient
  * @typedef {{kind: string, event: string, eventName: string, startsAt?: string, timeZone: string, place: string,
  *   seat?: {section: string, row: string, number: string}, ticketTypeName: string, quantity: number, price: number, amount: number, percent?: string}} Line
  * @typedef {{percent: string, reason: string, net: number, tax: number, total: number}} Tax

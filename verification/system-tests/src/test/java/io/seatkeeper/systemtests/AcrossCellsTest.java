@@ -258,6 +258,22 @@ class AcrossCellsTest {
     assertThat(seats()).containsOnly("held");
   }
 
+  @Test
+  void shouldReplayAStepOfItsOwnBasketDuringACut() {
+    JsonObject noted =
+        JsonObject.of("holdToken", west.holdToken(SEAT), "metadata", Map.of("customer", "Ada"));
+    String basket = pathOf(openBasket(noted));
+    succeeded(us.post(basket + "/payments", PAID));
+    Map<String, String> key = TestServer.freshKey();
+    Response first =
+        succeeded(us.send("POST", basket + "/cancellation", us.secretKey(), "{}", key));
+    cells.cut();
+
+    Response again = us.send("POST", basket + "/cancellation", us.secretKey(), "{}", key);
+
+    assertThat(again.body()).contains("Ada").isEqualTo(first.body());
+  }
+
   private Response issueScannerToken(String... events) {
     return us.post(
         "/v1/door-passes", JsonObject.of("events", List.of(events), "entrance", "Main").encode());

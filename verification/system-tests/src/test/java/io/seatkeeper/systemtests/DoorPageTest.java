@@ -389,6 +389,17 @@ class DoorPageTest {
   }
 
   @Test
+  void shouldAskForTheScannerCodeWhenItsLinkIsIncomplete() {
+    putOnSale("torn");
+    String link = link("torn", "North");
+    try (PageVisitor phone = new PageVisitor(browser, Look.PHONE)) {
+      phone.page().navigate(link.substring(0, link.length() - 8));
+
+      assertThat(phone.find("[role=alert]").innerText()).startsWith("Scan the scanner code");
+    }
+  }
+
+  @Test
   void shouldAskForANetworkToCheckATicketWithANewerKey() {
     putOnSale("rotated");
     order("rotated", "'S-A-1'");

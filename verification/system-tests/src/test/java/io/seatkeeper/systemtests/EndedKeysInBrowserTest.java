@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route.FulfillOptions;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.peer.FreePort;
@@ -27,6 +28,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -205,6 +207,28 @@ class EndedKeysInBrowserTest {
     awaitWithdrawal("ended-order");
   }
 
+  @Test
+  void shouldKeepTheTicketsWhenAProxyRefusesTheirRequest() {
+    gala.sell(ADA, "A-1", "A-2");
+    openUntilKept(linkIn(smtp.awaitEmail(ADA, 1), "/o/"), 2);
+    AtomicInteger refused = new AtomicInteger();
+    buyer
+        .page()
+        .context()
+        .route(
+            "**/v1/events/gala/orders/**",
+            route -> {
+              route.fulfill(new FulfillOptions().setStatus(403).setContentType("text/html"));
+              refused.incrementAndGet();
+            });
+
+    buyer.page().reload();
+
+    buyer.page().waitForCondition(() -> refused.get() >= 2);
+    buyer.find("ticket-card figure").first().waitFor();
+    assertThat(buyer.page().evaluate(KEPT_ORDERS)).isEqualTo(2);
+  }
+
   private void openUntilKept(String link, int responses) {
     buyer.page().navigate(link);
     buyer.find("ticket-card figure").first().waitFor();
@@ -241,12 +265,14 @@ class EndedKeysInBrowserTest {
   void shouldExplainThatAKeptInvoiceCannotBeChanged() {
     TestShop.Opened order = gala.sell(ADA, "A-1");
     succeeded(server.put(gala.path(order, "/receipt/recipient"), "{\"name\":\"Example Ltd\"}"));
-    succeeded(server.delete(gala.path(order, "/buyer")));
     openReceipt(order);
-
     buyer.click("receipt-recipient summary");
+    succeeded(server.delete(gala.path(order, "/buyer")));
+
     buyer.click("receipt-recipient button");
 
+    buyer.awaitText("can no longer be changed here");
+    buyer.page().reload();
     buyer.awaitText("can no longer be changed here");
     assertThat(buyer.find("receipt-recipient form").count()).isZero();
     inspect("kept-invoice");

@@ -46,8 +46,12 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     return ClusterBackupFolder.listIn(folder).stream().map(ClusterBackupFolder::path).toList();
   }
 
-  /** The latest personal data of each cluster in a continuous backup. Reads no other log. */
-  public static List<PersonalDataView> latestPersonalData(Path folder)
+  /**
+   * The latest personal data of each cluster in a continuous backup. Reads no other log.
+   *
+   * @param onCutShort gets the damage that ends a log early
+   */
+  public static List<PersonalDataView> latestPersonalData(Path folder, Consumer<String> onCutShort)
       throws IOException, InterruptedException {
     List<PersonalDataView> views = new ArrayList<>();
     for (ClusterBackupFolder cluster : ClusterBackupFolder.listIn(folder)) {
@@ -56,8 +60,9 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
       if (copy != null) {
         views.add(
             (PersonalDataView) copy.stateAt(PersonalDataState.FACTORY, Long.MAX_VALUE, _ -> {}));
-      } else if (log.isCutShort()) {
-        throw new StorageException(log.damage().getFirst());
+      }
+      if (log.isCutShort()) {
+        onCutShort.accept(log.damage().getFirst());
       }
     }
     return views;

@@ -52,15 +52,29 @@ public final class BackupSigning {
                         .call(node.address(), PeerMethod.DELEGATE, request, DEADLINE_MILLIS))
             .toList();
     int version = VersionedFeature.SEALED_SECRETS.sinceVersion();
-    return combine(calls, nodes.stream().allMatch(node -> node.build().supportsVersion(version)));
+    return combine(
+        calls,
+        countMembers(nodes, version),
+        nodes.stream().allMatch(node -> node.build().supportsVersion(version)));
+  }
+
+  /** The size of the largest log that may have sealed secrets, with its members that are down. */
+  private static int countMembers(List<PeerStatus> nodes, int version) {
+    return nodes.stream()
+        .flatMap(node -> node.groups().stream())
+        .filter(log -> log.behaviour() >= version)
+        .mapToInt(log -> log.peers().size())
+        .max()
+        .orElse(1);
   }
 
   /**
+   * @param members how many nodes must say that they have no key
    * @param mayHaveKeys false while a node of an earlier release keeps the cluster from having any
    */
-  static String combine(List<CompletableFuture<byte[]>> calls, boolean mayHaveKeys) {
+  static String combine(List<CompletableFuture<byte[]>> calls, int members, boolean mayHaveKeys) {
     Set<String> words = new TreeSet<>();
-    boolean allResponded = !calls.isEmpty();
+    boolean allResponded = calls.size() >= members;
     for (CompletableFuture<byte[]> call : calls) {
       try {
         words.addAll(List.of(new String(call.join(), UTF_8).split(" ", -1)));

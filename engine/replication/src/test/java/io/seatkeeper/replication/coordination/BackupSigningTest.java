@@ -16,7 +16,13 @@ final class BackupSigningTest {
 
   @Test
   void shouldFailIfOnlyANodeWithoutKeysResponds() {
-    assertThatThrownBy(() -> BackupSigning.combine(List.of(keyless, silent), true))
+    assertThatThrownBy(() -> BackupSigning.combine(List.of(keyless, silent), 2, true))
+        .hasMessageContaining("No node has signed");
+  }
+
+  @Test
+  void shouldFailIfTheNodeThatMayHaveKeysIsDown() {
+    assertThatThrownBy(() -> BackupSigning.combine(List.of(keyless, keyless), 3, true))
         .hasMessageContaining("No node has signed");
   }
 
@@ -24,12 +30,12 @@ final class BackupSigningTest {
   void shouldNeedTheSignatureOfOnlyOneNode() {
     CompletableFuture<byte[]> signed = CompletableFuture.completedFuture("a:mac".getBytes(UTF_8));
 
-    assertThat(BackupSigning.combine(List.of(keyless, silent, signed), true)).isEqualTo("a:mac");
+    assertThat(BackupSigning.combine(List.of(keyless, silent, signed), 3, true)).isEqualTo("a:mac");
   }
 
   @Test
   void shouldLeaveTheBackupOfAClusterWithoutKeysUnsigned() {
-    assertThat(BackupSigning.combine(List.of(keyless, keyless), true)).isEmpty();
-    assertThat(BackupSigning.combine(List.of(keyless, silent), false)).isEmpty();
+    assertThat(BackupSigning.combine(List.of(keyless, keyless), 2, true)).isEmpty();
+    assertThat(BackupSigning.combine(List.of(keyless, silent), 2, false)).isEmpty();
   }
 }

@@ -63,7 +63,11 @@ public final class ReceiptBodies {
   @Json
   @ResponseSchema
   public record Recipient(
-      String name, @ApiDoc("The address, with line breaks.") String address, String vatNumber) {}
+      String name,
+      @ApiDoc("The address, with line breaks.") String address,
+      String vatNumber,
+      @ApiDoc("Present if the buyer was erased. Only a secret key can then change the recipient.")
+          @Nullable Boolean retained) {}
 
   /** A receipt, or a correction of the first one. Reversed amounts are negative. */
   @Json

@@ -7,7 +7,6 @@ import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.route.Content;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -60,7 +59,7 @@ public final class PersonalFields {
       return cached;
     }
     List<Order> current =
-        returns(route, cached, Basket.class) ? findBasket(exchange) : findOrder(body, exchange);
+        returns(route, cached, Basket.class) ? baskets.of(exchange) : findOrder(body, exchange);
     for (JsonObject order : noted) {
       current.stream()
           .filter(each -> each.order().equals(order.getString("order")))
@@ -69,18 +68,6 @@ public final class PersonalFields {
           .ifPresentOrElse(values -> order.put(METADATA, values), () -> order.remove(METADATA));
     }
     return withBody(cached, body);
-  }
-
-  /** A replay matters more than its metadata, which may be in a cell that is cut off. */
-  private List<Order> findBasket(Exchange exchange) throws InterruptedException {
-    try {
-      return baskets.of(exchange);
-    } catch (ProblemException e) {
-      if (e.problem().status() < 500) {
-        throw e;
-      }
-      return List.of();
-    }
   }
 
   private List<Order> findOrder(JsonObject order, Exchange exchange) {

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,24 +98,25 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
       }
       decryption = new BackupDecryption(keys.identity);
     }
+    Consumer<String> onUnreadable = reason -> erasures.addUnreadable(backup, reason);
     if (keys == null || (decryption == null && keys.signatures.isEmpty())) {
-      return readPlain(backup);
+      return readPlain(backup, onUnreadable);
     }
     Path plain = Files.createTempDirectory(keys.scratch, "backup");
     try {
       BackupCopier.Report report =
           new BackupCopier(decryption, keys.signatures).copyPersonalData(backup, plain);
-      report.rejected().forEach(reason -> erasures.addUnreadable(backup, reason));
-      return readPlain(plain);
+      report.rejected().forEach(onUnreadable);
+      return readPlain(plain, onUnreadable);
     } finally {
       DurableFiles.deleteTree(plain);
     }
   }
 
-  private static List<PersonalDataView> readPlain(Path backup)
+  private static List<PersonalDataView> readPlain(Path backup, Consumer<String> onUnreadable)
       throws IOException, InterruptedException {
     return Files.exists(BackupManifest.file(backup))
         ? Stream.ofNullable(new FullBackup(backup).personalData()).toList()
-        : RestorePoint.latestPersonalData(backup);
+        : RestorePoint.latestPersonalData(backup, onUnreadable);
   }
 }

@@ -118,17 +118,17 @@ public final class ReceiptService {
   private @Nullable Recipient findRecipient(String workspace, OrderView order) {
     KeptRecipient stored = recipients.find(workspace, order.group(), order.reference());
     if (stored != null) {
-      return new Recipient(stored.name(), stored.address(), stored.vatNumber());
+      return new Recipient(stored.name(), stored.address(), stored.vatNumber(), null);
     }
     KeptInvoice kept = recipients.findKept(workspace, order.group(), order.reference());
     if (kept != null) {
-      return new Recipient(kept.name(), kept.address(), kept.vatNumber());
+      return new Recipient(kept.name(), kept.address(), kept.vatNumber(), true);
     }
     PersonalDataStore.StoredBuyer buyer =
         personalData.buyer(workspace, order.group(), order.reference());
     return buyer == null || buyer.buyer().name().isEmpty()
         ? null
-        : new Recipient(buyer.buyer().name(), "", "");
+        : new Recipient(buyer.buyer().name(), "", "", null);
   }
 
   ReceiptBuilder newBuilder(String workspace, @Nullable Shard home) {

@@ -13,11 +13,13 @@ import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.keys.SealingKeys;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,15 +111,7 @@ class ErasureAfterRestoreTest {
     succeeded(server.post("/v1/people/removal", ADA));
     SealingKeys keys = SavedKeys.of(server);
     server.closeWithBackup();
-    Path entries;
-    try (Stream<Path> files = Files.walk(continuous.folder())) {
-      entries =
-          files
-              .filter(file -> file.toString().contains("/people/entries-"))
-              .sorted()
-              .toList()
-              .getLast();
-    }
+    Path entries = newestPersonalDataEntries();
     Files.write(entries, new byte[100], StandardOpenOption.APPEND);
     FullBackup source = new FullBackup(old);
 
@@ -130,6 +124,38 @@ class ErasureAfterRestoreTest {
                 .notices())
         .anyMatch(notice -> notice.contains(entries + " has an end that is not signed"))
         .anyMatch(notice -> notice.contains("erased again"));
+  }
+
+  @Test
+  void shouldNameABackupWhoseDamageMayHideAnErasure() throws Exception {
+    server.server().startBackup(continuous, "n1");
+    server.advance(Duration.ofSeconds(6));
+    succeeded(server.post("/v1/people/removal", ADA));
+    succeeded(server.put(order + "/buyer", "{\"mail\":\"grace@example.org\"}"));
+    server.closeWithBackup();
+    Path entries = newestPersonalDataEntries();
+    byte[] bytes = Files.readAllBytes(entries);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(entries, bytes);
+    FullBackup source = new FullBackup(old);
+
+    LaterErasures erasures =
+        new OtherBackups(old, null).readErasures(continuous, source.condition());
+
+    assertThat(
+            ClusterRestore.restore(
+                    source, SealingKeys.NONE, root.resolve("new"), true, time, erasures)
+                .notices())
+        .anyMatch(notice -> notice.contains(entries.toString()));
+  }
+
+  private Path newestPersonalDataEntries() throws IOException {
+    try (Stream<Path> files = Files.walk(continuous.folder())) {
+      return files
+          .filter(file -> file.toString().contains("/people/entries-"))
+          .max(Comparator.naturalOrder())
+          .orElseThrow();
+    }
   }
 
   @Test
