@@ -88,7 +88,7 @@ export class DoorDesk {
   }
 
   get offline() {
-    return this.cutOff || Date.now() - this.heardAt > OFFLINE_AFTER_MILLIS;
+    return this.cutOff || Math.abs(Date.now() - this.heardAt) > OFFLINE_AFTER_MILLIS;
   }
 
   get unsent() {

@@ -324,9 +324,9 @@ class DoorPage extends LitElement {
   }
 }
 
-/** A code that has never worked on this phone may just be incomplete. @param {DoorRefusal} refusal */
+/** A node cannot tell an incomplete code from one with an ended key. @param {DoorRefusal} refusal */
 function refusedAtStart(refusal) {
-  return refusal.code === 'DOOR_PASS_INVALID' ? text('noPass') : refused(refusal);
+  return refusal.code === 'DOOR_PASS_INVALID' ? text('invalid') : refused(refusal);
 }
 
 /** @param {DoorRefusal} refusal */

@@ -108,7 +108,7 @@ export class KeptBasket {
    */
   publish(kept, remainingMillis) {
     const until = Date.now() + remainingMillis;
-    const told = living({ ...kept, till: { ...kept.till, token: '' } }, until);
+    const told = living({ ...kept, interruption: null, till: { ...kept.till, token: '' } }, until);
     const before = parsed(this.browser.read(this.sharedName));
     if (!same(told, before.kept) || (told && Math.abs(until - before.until) > SAME_MILLIS)) {
       // That somebody has ended the purchase is told, too: it is not the same as a time that is over.

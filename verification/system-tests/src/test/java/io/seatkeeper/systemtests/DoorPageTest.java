@@ -395,7 +395,7 @@ class DoorPageTest {
     try (PageVisitor phone = new PageVisitor(browser, Look.PHONE)) {
       phone.page().navigate(link.substring(0, link.length() - 8));
 
-      assertThat(phone.find("[role=alert]").innerText()).startsWith("Scan the scanner code");
+      assertThat(phone.find("[role=alert]").innerText()).contains("incomplete or no longer valid");
     }
   }
 

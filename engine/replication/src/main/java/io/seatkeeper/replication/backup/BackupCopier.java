@@ -38,6 +38,7 @@ public final class BackupCopier {
   private final Set<String> unusedKeys = new TreeSet<>();
   private final List<NodeFolder> signedFolders = new ArrayList<>();
   private final List<NodeFolder> omittedFolders = new ArrayList<>();
+  private boolean reportsMissingEnds;
   private int signedFiles;
   private String lastRejection = "";
 
@@ -86,8 +87,12 @@ public final class BackupCopier {
     return copy(backup, target, "", acceptLoss);
   }
 
-  /** The same, but of a continuous backup only the personal data. */
+  /**
+   * The same, but of a continuous backup only the personal data. It also reports a last write that
+   * is incomplete, as after a crash, because that may have been an erasure.
+   */
   public Report copyPersonalData(Path backup, Path target) throws IOException {
+    reportsMissingEnds = true;
     return copy(backup, target, NodeIdentity.PEOPLE, false);
   }
 
@@ -265,6 +270,11 @@ public final class BackupCopier {
       }
       lastRejection = verdict.rejection();
       rejected.add(file + " " + verdict.rejection() + ".");
+    } else if (reportsMissingEnds
+        && isSegment
+        && Files.size(copy) < verdict.signedLength()
+        && log.firstIndexAfter(file) == null) {
+      rejected.add(file + " lacks its end.");
     }
     if (!verdict.intact().isEmpty() && (isSegment || isIntact)) {
       noteSigners(verdict.signers());

@@ -14,6 +14,7 @@ import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +45,17 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
   /** The folders of the clusters in a continuous backup. */
   public static List<Path> clusterFolders(Path folder) throws IOException {
     return ClusterBackupFolder.listIn(folder).stream().map(ClusterBackupFolder::path).toList();
+  }
+
+  /** Whether a continuous backup has a cluster of which no node has backed up personal data. */
+  public static boolean lacksPersonalData(Path folder) throws IOException {
+    for (ClusterBackupFolder cluster : ClusterBackupFolder.listIn(folder)) {
+      if (cluster.nodeFolders().stream()
+          .noneMatch(node -> Files.isDirectory(node.resolve(NodeIdentity.PEOPLE)))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -9,12 +9,14 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerRefusedException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +44,11 @@ public final class BackupSigning {
    */
   public static String request(ClusterSetup cluster, String hash) {
     byte[] request = PeerWorkerPool.request(KIND, List.of(), hash.getBytes(UTF_8));
-    List<PeerStatus> nodes = cluster.hellos();
+    // A node may respond under several addresses, and must count once.
+    Collection<PeerStatus> nodes =
+        cluster.hellos().stream()
+            .collect(Collectors.toMap(PeerStatus::node, node -> node, (first, _) -> first))
+            .values();
     List<CompletableFuture<byte[]>> calls =
         nodes.stream()
             .map(
@@ -59,7 +65,7 @@ public final class BackupSigning {
   }
 
   /** The size of the largest log that may have sealed secrets, with its members that are down. */
-  private static int countMembers(List<PeerStatus> nodes, int version) {
+  private static int countMembers(Collection<PeerStatus> nodes, int version) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
         .filter(log -> log.behaviour() >= version)

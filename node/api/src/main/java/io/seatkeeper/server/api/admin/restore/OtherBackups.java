@@ -91,6 +91,9 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
 
   private List<PersonalDataView> read(Path backup, LaterErasures erasures)
       throws IOException, InterruptedException {
+    if (RestorePoint.lacksPersonalData(backup)) {
+      throw new IOException("it has no personal data log.");
+    }
     BackupDecryption decryption = null;
     if (BackupDecryption.isNeeded(backup)) {
       if (keys == null || keys.identity == null) {
@@ -107,7 +110,13 @@ public record OtherBackups(Path restored, @Nullable Keys keys) {
       BackupCopier.Report report =
           new BackupCopier(decryption, keys.signatures).copyPersonalData(backup, plain);
       report.rejected().forEach(onUnreadable);
-      return readPlain(plain, onUnreadable);
+      // What was rejected is damage in the copy too. And the operator cannot find the copy.
+      String original = String.valueOf(backup.getParent());
+      return readPlain(
+          plain,
+          report.rejected().isEmpty()
+              ? reason -> onUnreadable.accept(reason.replace(plain.toString(), original))
+              : _ -> {});
     } finally {
       DurableFiles.deleteTree(plain);
     }

@@ -117,10 +117,11 @@ public final class ReceiptService {
 
   private @Nullable Recipient findRecipient(String workspace, OrderView order) {
     KeptRecipient stored = recipients.find(workspace, order.group(), order.reference());
-    if (stored != null) {
-      return new Recipient(stored.name(), stored.address(), stored.vatNumber(), null);
-    }
     KeptInvoice kept = recipients.findKept(workspace, order.group(), order.reference());
+    if (stored != null) {
+      return new Recipient(
+          stored.name(), stored.address(), stored.vatNumber(), kept == null ? null : true);
+    }
     if (kept != null) {
       return new Recipient(kept.name(), kept.address(), kept.vatNumber(), true);
     }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.FullBackup;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Erased buyers neither come back with a restore, nor stay in the backups of earlier clusters. */
 @Tag("integration")
@@ -126,27 +130,40 @@ class ErasureAfterRestoreTest {
         .anyMatch(notice -> notice.contains("erased again"));
   }
 
-  @Test
-  void shouldNameABackupWhoseDamageMayHideAnErasure() throws Exception {
-    server.server().startBackup(continuous, "n1");
-    server.advance(Duration.ofSeconds(6));
+  @ParameterizedTest
+  @CsvSource({"changed, false", "changed, true", "cut, true", "gone, false", "gone, true"})
+  void shouldNameABackupWhoseDamageMayHideAnErasure(String damage, boolean withKeys)
+      throws Exception {
+    startBackup();
     succeeded(server.post("/v1/people/removal", ADA));
-    succeeded(server.put(order + "/buyer", "{\"mail\":\"grace@example.org\"}"));
+    server.advance(Duration.ofSeconds(6));
+    SealingKeys keys = SavedKeys.of(server);
     server.closeWithBackup();
     Path entries = newestPersonalDataEntries();
     byte[] bytes = Files.readAllBytes(entries);
-    bytes[bytes.length / 2] ^= 1;
-    Files.write(entries, bytes);
+    switch (damage) {
+      case "gone" -> DurableFiles.deleteTree(entries.getParent());
+      case "cut" -> Files.write(entries, Arrays.copyOf(bytes, bytes.length - 30));
+      default -> {
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(entries, bytes);
+      }
+    }
+    Path scratch = Files.createDirectory(root.resolve("scratch"));
     FullBackup source = new FullBackup(old);
 
     LaterErasures erasures =
-        new OtherBackups(old, null).readErasures(continuous, source.condition());
+        new OtherBackups(
+                old, withKeys ? new OtherBackups.Keys(null, keys.backupKeys(), scratch) : null)
+            .readErasures(continuous, source.condition());
 
     assertThat(
-            ClusterRestore.restore(
-                    source, SealingKeys.NONE, root.resolve("new"), true, time, erasures)
+            ClusterRestore.restore(source, keys, root.resolve("new"), true, time, erasures)
                 .notices())
-        .anyMatch(notice -> notice.contains(entries.toString()));
+        .filteredOn(notice -> notice.contains("could not be read"))
+        .singleElement(STRING)
+        .contains(continuous.folder().toString())
+        .doesNotContain(scratch.toString());
   }
 
   private Path newestPersonalDataEntries() throws IOException {

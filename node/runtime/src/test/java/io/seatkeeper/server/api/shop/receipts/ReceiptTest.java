@@ -250,6 +250,21 @@ class ReceiptTest {
   }
 
   @Test
+  void shouldStillMarkAnInvoiceAsRetainedAfterTheSellerCorrectsIt() {
+    TestShop shop = shop("corrected-invoice", EUROPE);
+    Opened order = shop.buy("Stalls-A-1");
+    String path = shop.path("/orders/" + order.order());
+    succeeded(server.put(path + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
+    succeeded(server.put(path + "/buyer", "{\"mail\":\"grace@example.org\"}"));
+    assertThat(receipts(shop, order).body()).doesNotContain("retained");
+    succeeded(server.delete(path + "/buyer"));
+
+    succeeded(server.put(path + "/receipt/recipient", "{\"name\":\"Example plc\"}"));
+
+    assertThat(receipts(shop, order).body()).contains("Example plc", "\"retained\":true");
+  }
+
+  @Test
   void shouldStillHaveTheReceiptsOfADeletedEvent() {
     TestShop shop = shop("deleted", EUROPE);
     Opened order = shop.buy("Stalls-A-1");
