@@ -30,6 +30,7 @@ public final class Golden {
           ", caller=Organiser[]",
           ", code=OrderCode[code=, mostOrders=0, percent=0, amount=0, ticketTypes=[]]",
           ", draft=false",
+          ", reopensAs=CLOSED",
           ", channelsOnly=false",
           ", extendedUntilWallMillis=0",
           ", tickets=TicketHistory[changes=[]]",

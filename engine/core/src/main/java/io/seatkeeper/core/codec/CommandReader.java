@@ -138,6 +138,7 @@ final class CommandReader {
       case SCHEDULE_SALE -> SaleWire.read(requireKnown(request.getScheduleSale()));
       case SET_SALE_STATE -> SaleWire.read(request.getSetSaleState(), Command.SetSaleState::new);
       case STOP_SALE -> SaleWire.read(request.getStopSale());
+      case SET_SALE_ENDED -> SaleWire.read(request.getSetSaleEnded());
       case CHANGE_CHART -> {
         ChangeChartMessage part = requireKnown(request.getChangeChart());
         yield new Command.ChangeChart(part.getEvent(), part.getChartVersion());

@@ -176,6 +176,7 @@ final class CommandWriter {
       case Command.SetSaleState(int event, SaleState state) ->
           request.setSetSaleState(SaleWire.write(event, state));
       case Command.StopSale stop -> request.setStopSale(SaleWire.write(stop));
+      case Command.SetSaleEnded end -> request.setSetSaleEnded(SaleWire.write(end));
       case Command.ChangeChart(int event, int chartVersion) ->
           request.setChangeChart(writeChartChange(event, chartVersion));
       case Command.UpdateEvent update -> {

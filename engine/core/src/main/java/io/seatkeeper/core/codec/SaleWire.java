@@ -18,6 +18,7 @@ import io.seatkeeper.core.codec.wire.SaleStateWire;
 import io.seatkeeper.core.codec.wire.ScheduleMessage;
 import io.seatkeeper.core.codec.wire.ScheduleSaleMessage;
 import io.seatkeeper.core.codec.wire.SetPricesMessage;
+import io.seatkeeper.core.codec.wire.SetSaleEndedMessage;
 import io.seatkeeper.core.codec.wire.SetSaleStateMessage;
 import io.seatkeeper.core.codec.wire.SettingsChangeMessage;
 import io.seatkeeper.core.codec.wire.StopSaleMessage;
@@ -73,6 +74,17 @@ final class SaleWire {
 
   static Command read(StopSaleMessage message) {
     return new Command.StopSale(requireKnown(message).getEvent());
+  }
+
+  static SetSaleEndedMessage write(Command.SetSaleEnded command) {
+    return SetSaleEndedMessage.newBuilder()
+        .setEvent(command.event())
+        .setEnded(command.ended())
+        .build();
+  }
+
+  static Command read(SetSaleEndedMessage message) {
+    return new Command.SetSaleEnded(requireKnown(message).getEvent(), message.getEnded());
   }
 
   static SetSaleStateMessage write(int event, SaleState state) {
@@ -170,6 +182,8 @@ final class SaleWire {
         .setOpened(sale.opened())
         .setSchedule(write(sale.schedule()))
         .setStopped(sale.stopped())
+        .setReopensAs(
+            sale.mayReopen() ? write(sale.reopensAs()) : SaleStateWire.SALE_STATE_WIRE_UNSPECIFIED)
         .build();
   }
 
@@ -179,7 +193,8 @@ final class SaleWire {
         read(message.getState()),
         message.getOpened(),
         read(requirePresent(message.hasSchedule(), message.getSchedule())),
-        message.getStopped());
+        message.getStopped(),
+        message.getReopensAsValue() == 0 ? SaleState.CLOSED : read(message.getReopensAs()));
   }
 
   private static ScheduleMessage write(SaleSchedule schedule) {

@@ -205,6 +205,12 @@ public sealed interface Command
   record StopSale(int event) implements EventCommand {}
 
   /**
+   * Closes a sale because its end time has come, or returns it to its earlier state because that
+   * time has moved. A sale that {@link SetSaleState} has closed stays closed.
+   */
+  record SetSaleEnded(int event, boolean ended) implements EventCommand {}
+
+  /**
    * Deletes an event. It can be restored until it is purged.
    *
    * @param over whether the organiser declares it finished, which allows paid orders in it

@@ -82,10 +82,11 @@ public sealed interface OrderCommand extends Command {
   record ProlongOrder(int event, String order, long payByLogMillis) implements OrderCommand {}
 
   /**
-   * Postpones the payment deadline of a confirmed order that is paid later. It is rejected once the
+   * Moves the payment deadline of a confirmed order that is paid later. It is rejected once the
    * deadline has passed, so it cannot race with the order's expiry.
    *
-   * @param originalWallMillis the deadline that the order was confirmed with
+   * @param originalWallMillis the deadline that the order was confirmed with; to shorten a deadline
+   *     (feature version 32), the current one
    * @param untilWallMillis the new deadline
    */
   record ExtendReservation(int event, String order, long originalWallMillis, long untilWallMillis)

@@ -17,6 +17,6 @@ public enum SaleState {
   /** Stopped for a while: nothing new is taken, what is held stays, orders may still be paid. */
   PAUSED,
 
-  /** Over for good: only the organiser sells. */
+  /** Over, unless only its end time has closed it: only the organiser sells. */
   CLOSED
 }

@@ -145,6 +145,7 @@ final class EventFence {
       case ScheduleSale schedule -> new int[] {schedule.event()};
       case SetSaleState sale -> new int[] {sale.event()};
       case StopSale stop -> new int[] {stop.event()};
+      case Command.SetSaleEnded end -> new int[] {end.event()};
       case OpenOrder open ->
           IntStream.concat(
                   IntStream.of(open.event()), open.items().stream().mapToInt(OrderItem::event))

@@ -11,9 +11,10 @@ import io.seatkeeper.core.state.EventState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardState;
 import io.seatkeeper.core.state.TokenTable;
+import io.seatkeeper.core.version.VersionedFeature;
 import org.jspecify.annotations.Nullable;
 
-/** Extends payment deadlines: once for an open order and its token, or that of a reservation. */
+/** Extends the payment deadline of an open order and its token once, or moves a reservation's. */
 final class ProlongOrderHandler {
   private final ShardState state;
   private final SelectionCheck selectionCheck;
@@ -66,12 +67,19 @@ final class ProlongOrderHandler {
     if (!order.awaitsPayment()) {
       return new Refused(Rejection.ORDER_STEP_NOT_POSSIBLE, order.state().name());
     }
+    boolean mayShorten = VersionedFeature.SAFE_CHANGES.isEnabledAt(state.behaviourVersion());
+    long moved = order.annotations().extendedUntilWallMillis();
     long deadline =
-        Math.max(command.originalWallMillis(), order.annotations().extendedUntilWallMillis());
+        mayShorten && moved != 0 ? moved : Math.max(command.originalWallMillis(), moved);
     if (command.untilWallMillis() == deadline) {
       return new OrderConfirmed(order.reference(), 0);
     }
-    if (command.untilWallMillis() < deadline) {
+    // Only who knows the current deadline can shorten it, so a late retry of an extension cannot.
+    boolean shortens =
+        mayShorten
+            && command.originalWallMillis() == deadline
+            && command.untilWallMillis() > state.wallMillis();
+    if (command.untilWallMillis() < deadline && !shortens) {
       return new Refused(Rejection.MALFORMED_COMMAND, "untilWallMillis");
     }
     return state.wallMillis() < deadline

@@ -2,6 +2,7 @@ package io.seatkeeper.core.engine;
 
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.SaleState;
@@ -102,7 +103,9 @@ final class SaleSettingsHandler {
       }
       EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
       if (sale.state() == command.state()) {
-        return sale.stopped() ? null : new SaleStateSet(command.event(), sale.state());
+        return sale.stopped() || sale.mayReopen()
+            ? null
+            : new SaleStateSet(command.event(), sale.state());
       }
       return isAllowed(sale, command.state())
           ? null
@@ -148,6 +151,31 @@ final class SaleSettingsHandler {
     public Outcome apply(StopSale command) {
       EventState event = selectionCheck.checkedEvent(command.event());
       updateSale(event, event.sale().stop());
+      return new SaleStateSet(command.event(), event.sale().state());
+    }
+  }
+
+  /** Closes an event's sale at its end time, and reopens it when that time has moved. */
+  final class End implements Handler<SetSaleEnded> {
+    @Override
+    public @Nullable Outcome check(SetSaleEnded command) {
+      Refused refused = selectionCheck.checkFeature(VersionedFeature.SAFE_CHANGES);
+      if (refused == null) {
+        refused = selectionCheck.checkEvent(command.event(), null);
+      }
+      if (refused != null) {
+        return refused;
+      }
+      EventSale sale = selectionCheck.checkedEvent(command.event()).sale();
+      return sale.withEnded(command.ended()).equals(sale)
+          ? new SaleStateSet(command.event(), sale.state())
+          : null;
+    }
+
+    @Override
+    public Outcome apply(SetSaleEnded command) {
+      EventState event = selectionCheck.checkedEvent(command.event());
+      updateSale(event, event.sale().withEnded(command.ended()));
       return new SaleStateSet(command.event(), event.sale().state());
     }
   }

@@ -99,6 +99,7 @@ public final class SeatEngine {
   private final SaleSettingsHandler.Schedule scheduleSale;
   private final SaleSettingsHandler.Transition setSaleState;
   private final SaleSettingsHandler.Stop stopSale;
+  private final SaleSettingsHandler.End endSale;
   private final OpenOrderHandler openOrder;
   private final PurchaseHandler startPurchase;
   private final OrderHandler order;
@@ -163,6 +164,7 @@ public final class SeatEngine {
     scheduleSale = sales.new Schedule();
     setSaleState = sales.new Transition();
     stopSale = sales.new Stop();
+    endSale = sales.new End();
     CorrectionHandler corrections =
         new CorrectionHandler(state, selectionCheck, saleGate, orderTransfers);
     WaitingListAllocator allocator = new WaitingListAllocator(state, transfers, changes);
@@ -365,6 +367,7 @@ public final class SeatEngine {
       case ScheduleSale scheduled -> checkAndApply(scheduleSale, scheduled, key);
       case SetSaleState turned -> checkAndApply(setSaleState, turned, key);
       case StopSale stopped -> checkAndApply(stopSale, stopped, key);
+      case Command.SetSaleEnded ended -> checkAndApply(endSale, ended, key);
       case UpdateObjects updated -> checkAndApply(updateObjects, updated, key);
       case CreateEvent created -> checkAndApply(createEvent, created, key);
       case UpdateEvent updated -> checkAndApply(updateEvent, updated, key);

@@ -15,7 +15,7 @@ import java.util.List;
  * @param receipt the number of its receipt, counted in the first of its events; 0 for none
  * @param receiptSeries the series of that number; 0 unless it was issued after a restore
  * @param failedRefunds the providers' references of failed refunds
- * @param extendedUntilWallMillis the payment deadline of an extended reservation; otherwise 0
+ * @param extendedUntilWallMillis a reservation's payment deadline if it was moved; otherwise 0
  * @param tickets its returned and transferred tickets
  */
 public record OrderAnnotations(

@@ -85,6 +85,9 @@ final class EventHashTerms {
     if (sale.stopped()) {
       term = StateHash.fold(term, 1);
     }
+    if (sale.mayReopen()) {
+      term = StateHash.fold(~term, OutcomeHash.stateNumber(sale.reopensAs()));
+    }
     return StateHash.mix(term);
   }
 

@@ -106,6 +106,7 @@ public final class MinimumCommandVersion {
   private static final int TWENTY_NINTH = 29;
   private static final int THIRTIETH = 30;
   private static final int THIRTY_FIRST = 31;
+  private static final int THIRTY_SECOND = 32;
 
   private MinimumCommandVersion() {}
 
@@ -152,6 +153,7 @@ public final class MinimumCommandVersion {
       case ScheduleSale(_, _) -> THIRD;
       case SetSaleState(_, _) -> THIRD;
       case StopSale(_) -> FIFTH;
+      case Command.SetSaleEnded(_, _) -> THIRTY_SECOND;
       case ChangeChart(_, _) -> EIGHTH;
     };
   }

@@ -175,7 +175,10 @@ public enum VersionedFeature {
   FRAGMENT_KEYS(31),
 
   /** An order's personal data is reviewed before it expires, and includes the order's metadata. */
-  RETENTION_REVIEW(31);
+  RETENTION_REVIEW(31),
+
+  /** A sale that its end time has closed can reopen, and a payment deadline can move forward. */
+  SAFE_CHANGES(32);
 
   private final int since;
 

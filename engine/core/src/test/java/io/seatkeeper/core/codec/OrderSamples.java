@@ -43,6 +43,9 @@ final class OrderSamples {
         random -> new Command.SetSaleState(number(random), pick(random, SaleState.values())));
     kinds.put(Command.StopSale.class, random -> new Command.StopSale(number(random)));
     kinds.put(
+        Command.SetSaleEnded.class,
+        random -> new Command.SetSaleEnded(number(random), random.nextBoolean()));
+    kinds.put(
         OrderCommand.OpenOrder.class,
         random ->
             new OrderCommand.OpenOrder(

@@ -57,6 +57,25 @@ final class ExtendReservationTest {
   }
 
   @Test
+  void shouldShortenADeadlineOnlyForWhoKnowsIt() {
+    shard.done(new SwitchBehaviour(VersionedFeature.SAFE_CHANGES.sinceVersion()));
+    shard.done(extend(3));
+    shard.rejected(extend(1), Rejection.MALFORMED_COMMAND);
+
+    shard.done(new ExtendReservation(event, "o1", deadline + 3 * DAY_MILLIS, deadline - 1000));
+
+    assertThat(orders.order(event, "o1").annotations().extendedUntilWallMillis())
+        .isEqualTo(deadline - 1000);
+  }
+
+  @Test
+  void shouldNotMoveADeadlineIntoThePast() {
+    shard.done(new SwitchBehaviour(VersionedFeature.SAFE_CHANGES.sinceVersion()));
+
+    shard.rejected(extend(-1), Rejection.MALFORMED_COMMAND);
+  }
+
+  @Test
   void shouldRejectAnExtensionOnceTheDeadlineHasPassed() {
     deadline = shard.engine.view().wallMillis();
 

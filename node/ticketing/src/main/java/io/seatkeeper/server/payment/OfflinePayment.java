@@ -81,9 +81,12 @@ public record OfflinePayment(Way method, String deadlineOrTill, String order) {
         : new OfflinePayment(way, about, order);
   }
 
-  /** The payment deadline of this payment's order, with its extensions, in wall-clock time. */
+  /**
+   * The payment deadline of this payment's order, which may have been moved, in wall-clock time.
+   */
   public long deadlineMillis(OrderView reserved) {
-    return Math.max(originalDeadlineMillis(), reserved.annotations().extendedUntilWallMillis());
+    long moved = reserved.annotations().extendedUntilWallMillis();
+    return moved == 0 ? originalDeadlineMillis() : moved;
   }
 
   /** The payment deadline when the order was reserved, in wall-clock time. */

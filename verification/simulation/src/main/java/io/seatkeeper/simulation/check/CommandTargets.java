@@ -43,6 +43,7 @@ record CommandTargets(Map<Integer, ShadowEventState> events) {
       case Command.ScheduleSale schedule -> groupOfEvent(schedule.event());
       case Command.SetSaleState state -> groupOfEvent(state.event());
       case Command.StopSale stop -> groupOfEvent(stop.event());
+      case Command.SetSaleEnded end -> groupOfEvent(end.event());
       case Command.DeleteEvent delete -> groupOfEvent(delete.event());
       case Command.BringEventBack back -> groupOfEvent(back.event());
       case Command.ForgetEvent forget -> groupOfEvent(forget.event());

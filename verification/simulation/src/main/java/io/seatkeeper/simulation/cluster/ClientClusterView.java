@@ -233,6 +233,7 @@ final class ClientClusterView implements GeneratorContext, GeneratorClock {
           case Command.ScheduleSale schedule -> groupOf(schedule.event());
           case Command.SetSaleState state -> groupOf(state.event());
           case Command.StopSale stop -> groupOf(stop.event());
+          case Command.SetSaleEnded end -> groupOf(end.event());
           case Command.DeleteEvent delete -> groupOf(delete.event());
           case Command.BringEventBack back -> groupOf(back.event());
           case Command.ForgetEvent forget -> groupOf(forget.event());

@@ -188,6 +188,7 @@ public final class NaiveShard extends NaiveView {
       case ScheduleSale schedule -> saleRules.schedule(schedule);
       case SetSaleState state -> saleRules.setState(state);
       case StopSale stop -> saleRules.stop(stop);
+      case Command.SetSaleEnded end -> saleRules.setEnded(end);
       case OrderCommand order -> orderRules.apply(order);
       case WaitingListCommand list -> listRules.apply(list);
       case RoomCommand room -> waitingRoomRules.apply(room);

@@ -202,15 +202,19 @@ final class OrderAnnotationRules {
     }
   }
 
-  /** A reservation with a later deadline; the same one when it has that deadline already. */
+  /** A reservation with another deadline; the same one when it has that deadline already. */
   OrderView extendReservation(ExtendReservation command, OrderView order) {
     boolean reserved = order.state() == OrderState.CONFIRMED && !order.payment().isEmpty();
     ModelRejection.throwIf(!reserved, Rejection.ORDER_STEP_NOT_POSSIBLE, order.state());
     long until = command.untilWallMillis();
+    long moved = order.annotations().extendedUntilWallMillis();
+    boolean mayShorten = shard.behaviourVersion >= 32;
     List<Long> earlier =
-        List.of(command.originalWallMillis(), order.annotations().extendedUntilWallMillis());
+        mayShorten && moved != 0 ? List.of(moved) : List.of(command.originalWallMillis(), moved);
+    boolean shortens =
+        mayShorten && earlier.contains(command.originalWallMillis()) && until > shard.wallMillis;
     ModelRejection.throwIf(
-        earlier.stream().anyMatch(each -> each > until),
+        !shortens && earlier.stream().anyMatch(each -> each > until),
         Rejection.MALFORMED_COMMAND,
         "untilWallMillis");
     if (earlier.contains(until)) {

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.Prices;
@@ -219,7 +220,14 @@ final class SaleRules {
           };
       ModelRejection.throwIf(!possible, Rejection.SALE_STEP_NOT_POSSIBLE, now);
     }
-    if (next != now || event.sale.stopped()) {
+    if (next == now && event.sale.stopped()) {
+      EventSale sale = event.sale;
+      updateSale(
+          event,
+          next == SaleState.DRAFT
+              ? EventSale.DRAFT
+              : new EventSale(now, sale.opened(), sale.schedule(), false, sale.reopensAs()));
+    } else if (next != now || event.sale.reopensAs() != SaleState.CLOSED) {
       boolean opened = event.sale.opened() || next == SaleState.ON_SALE;
       updateSale(
           event,
@@ -234,12 +242,27 @@ final class SaleRules {
     shard.checkBehaviour(5);
     NaiveEvent event = selectionRules.event(command.event());
     EventSale sale = event.sale;
-    boolean buying = sale.state() == SaleState.ON_SALE || sale.state() == SaleState.SCHEDULED;
-    SaleState next = buying ? SaleState.PAUSED : sale.state();
+    List<SaleState> buying = List.of(SaleState.ON_SALE, SaleState.SCHEDULED);
+    SaleState next = buying.contains(sale.state()) ? SaleState.PAUSED : sale.state();
+    SaleState later = buying.contains(sale.reopensAs()) ? SaleState.PAUSED : sale.reopensAs();
     if (!sale.stopped()) {
-      updateSale(event, new EventSale(next, sale.opened(), sale.schedule(), true));
+      updateSale(event, new EventSale(next, sale.opened(), sale.schedule(), true, later));
     }
     return new Outcome.SaleStateSet(event.number, next);
+  }
+
+  /** Ending and reopening each swap the sale's state with the one that it would reopen as. */
+  Outcome setEnded(SetSaleEnded command) {
+    shard.checkBehaviour(32);
+    NaiveEvent event = selectionRules.event(command.event());
+    EventSale sale = event.sale;
+    if ((command.ended() ? sale.state() : sale.reopensAs()) != SaleState.CLOSED) {
+      updateSale(
+          event,
+          new EventSale(
+              sale.reopensAs(), sale.opened(), sale.schedule(), sale.stopped(), sale.state()));
+    }
+    return new Outcome.SaleStateSet(event.number, event.sale.state());
   }
 
   private void updateSale(NaiveEvent event, EventSale sale) {

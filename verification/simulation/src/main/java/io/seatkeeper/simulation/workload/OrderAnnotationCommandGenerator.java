@@ -44,7 +44,11 @@ final class OrderAnnotationCommandGenerator {
 
   /** A later deadline, counted from the order's opening; at times an earlier one. */
   Command extendReservation(int event, OrderView order) {
-    long original = order.openedWallMillis() + random.oneOf(0, 5_000, 600_000);
+    long moved = order.annotations().extendedUntilWallMillis();
+    long original =
+        moved != 0 && random.chance(30)
+            ? moved
+            : order.openedWallMillis() + random.oneOf(0, 5_000, 600_000);
     return new ExtendReservation(
         event, order.reference(), original, original + random.oneOf(-1, 0, 60_000, 120_000));
   }

@@ -3,6 +3,7 @@ package io.seatkeeper.simulation.workload;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
+import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.Prices;
@@ -37,6 +38,9 @@ final class SaleRuleCommandGenerator {
   }
 
   Command nextCommand(EventView event, int number) {
+    if (random.chance(event.sale().mayReopen() ? 50 : 6)) {
+      return new SetSaleEnded(number, random.chance(event.sale().mayReopen() ? 15 : 85));
+    }
     int kind = random.between(1, 10);
     if (kind <= 3) {
       return new SetPrices(number, prices(event));

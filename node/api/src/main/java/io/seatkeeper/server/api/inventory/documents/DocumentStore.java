@@ -106,9 +106,14 @@ public final class DocumentStore<T> {
 
   /** Reads no file: returns the kind's default if the document is archived or does not exist. */
   public T getResident(String workspace, String name) {
+    return findResident(workspace, name).orElse(kind.absent());
+  }
+
+  /** Reads no file: empty if the document is archived or does not exist. */
+  public Optional<T> findResident(String workspace, String name) {
     StoredDocument document =
         catalogue.read(view -> view.indexes().residentDocument(workspace, kind.prefix() + name));
-    return document == null ? kind.absent() : read(document).record;
+    return document == null ? Optional.empty() : Optional.of(read(document).record);
   }
 
   /** Returns the record retained for a deleted event. */

@@ -1,10 +1,13 @@
 package io.seatkeeper.server.api.inventory.shows;
 
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.Tick;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -18,8 +21,8 @@ import io.seatkeeper.server.api.inventory.watch.Triggers;
 import java.time.Instant;
 
 /**
- * Closes sales at the end time set in their event details. Runs on each shard's leader, using the
- * log's wall time; a new leader closes any that are overdue.
+ * Closes sales at the end time set in their event details, and reopens them when that moves to the
+ * future. Runs on each shard's leader, using the log's wall time; a new leader catches up.
  */
 public final class SaleClosingTask {
   private final TimeSource time;
@@ -39,29 +42,44 @@ public final class SaleClosingTask {
             time,
             Triggers.of(EventDetailsStore.KIND),
             (visit, _) -> {
-              closeIfDue(visit);
+              followSalesEnd(visit);
               return null;
             })
         .start(scheduler);
   }
 
-  private void closeIfDue(EventVisit visit) {
-    String endsAt =
-        !visit.isArchived() && visit.matches((_, event) -> event.sale().state() != SaleState.CLOSED)
-            ? details.getResident(visit.workspace(), visit.key()).saleEndsAt()
-            : null;
-    if (endsAt == null) {
+  /** Commands are not awaited: the next round checks whether they have taken effect. */
+  private void followSalesEnd(EventVisit visit) {
+    // Archived details have not changed since the sale last followed them.
+    Show show = details.findResident(visit.workspace(), visit.key()).orElse(null);
+    if (show == null) {
       return;
     }
-    long end = Instant.parse(endsAt).toEpochMilli();
-    // Once that has passed, every round checks whether the command has taken effect.
-    visit.repeatAt(end);
+    long end =
+        show.saleEndsAt() == null
+            ? Long.MAX_VALUE
+            : Instant.parse(show.saleEndsAt()).toEpochMilli();
     Shard shard = visit.shard();
-    if (end <= shard.read(ShardView::wallMillis)) {
-      var _ = shard.submit(Request.unkeyed(new SetSaleState(visit.number(), SaleState.CLOSED)));
-    } else if (end <= time.millis()) {
-      // An idle log's time stands still. A tick advances it to the voters' agreed time.
-      var _ = shard.submit(Request.unkeyed(new Tick()));
+    boolean isLogged = end <= shard.read(ShardView::wallMillis);
+    boolean isDue = isLogged || end <= time.millis();
+    if (!isDue && visit.matches((_, event) -> event.sale().mayReopen())) {
+      var _ = shard.submit(Request.unkeyed(new SetSaleEnded(visit.number(), false)));
+      visit.repeatAt(EventVisit.NEXT_ROUND);
+    } else if (show.saleEndsAt() != null
+        && !visit.isArchived()
+        && visit.matches((_, event) -> event.sale().state() != SaleState.CLOSED)) {
+      visit.repeatAt(end);
+      if (isDue) {
+        // An idle log's time stands still. A tick advances it to the voters' agreed time.
+        var _ = shard.submit(Request.unkeyed(isLogged ? closingCommand(visit) : new Tick()));
+      }
     }
+  }
+
+  private static Command closingCommand(EventVisit visit) {
+    return VersionedFeature.SAFE_CHANGES.isEnabledAt(
+            visit.shard().read(ShardView::behaviourVersion))
+        ? new SetSaleEnded(visit.number(), true)
+        : new SetSaleState(visit.number(), SaleState.CLOSED);
   }
 }

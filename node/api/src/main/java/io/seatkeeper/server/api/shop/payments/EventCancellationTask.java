@@ -65,7 +65,8 @@ public final class EventCancellationTask {
     if (cancellation == null) {
       return null;
     }
-    if (visit.matches((_, event) -> event.sale().state() != SaleState.CLOSED)) {
+    if (visit.matches(
+        (_, event) -> event.sale().state() != SaleState.CLOSED || event.sale().mayReopen())) {
       var _ =
           visit.shard().submit(Request.unkeyed(new SetSaleState(visit.number(), SaleState.CLOSED)));
       visit.repeatAt(EventVisit.NEXT_ROUND);

@@ -1,0 +1,102 @@
+package io.seatkeeper.core.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.Golden;
+import io.seatkeeper.core.command.Command.SetSaleEnded;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Command.StopSale;
+import io.seatkeeper.core.command.Command.SwitchBehaviour;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.Outcome.SaleStateSet;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.snapshot.SnapshotCodec;
+import io.seatkeeper.core.version.VersionedFeature;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A sale that its end time has closed. */
+final class EndedSaleTest {
+  private static final HexFormat HEX = HexFormat.of();
+  private static final String FILE = "behaviour-32/snapshot.txt";
+
+  private final OrderFixture orders = new OrderFixture();
+  private final EngineFixture shard = orders.shard;
+  private final int event = shard.event("show");
+
+  @BeforeEach
+  void switchBehaviour() {
+    shard.done(new SwitchBehaviour(VersionedFeature.SAFE_CHANGES.sinceVersion()));
+  }
+
+  private void end() {
+    shard.done(new SetSaleEnded(event, true));
+  }
+
+  private void assertReopensAs(SaleState state) {
+    assertThat(shard.done(new SetSaleEnded(event, false)))
+        .isEqualTo(new SaleStateSet(event, state));
+  }
+
+  @Test
+  void shouldSellToBuyersOnlyOnceItHasReopened() {
+    end();
+    shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.SALE_CLOSED);
+
+    assertReopensAs(SaleState.ON_SALE);
+
+    shard.done(orders.holdByBuyer(1, event, "", 0));
+  }
+
+  @Test
+  void shouldNotResumeAPausedSale() {
+    shard.done(new SetSaleState(event, SaleState.PAUSED));
+    end();
+    end();
+
+    assertReopensAs(SaleState.PAUSED);
+  }
+
+  @Test
+  void shouldNotReopenWhatTheOrganiserClosedBefore() {
+    shard.done(new SetSaleState(event, SaleState.CLOSED));
+    end();
+
+    assertReopensAs(SaleState.CLOSED);
+  }
+
+  @Test
+  void shouldNotReopenWhatTheOrganiserClosedAfterwards() {
+    end();
+    shard.done(new SetSaleState(event, SaleState.CLOSED));
+
+    assertReopensAs(SaleState.CLOSED);
+  }
+
+  @Test
+  void shouldReopenAsPausedAfterAStopThatWasLifted() {
+    end();
+    shard.done(new StopSale(event));
+    shard.done(new SetSaleState(event, SaleState.CLOSED));
+
+    assertReopensAs(SaleState.PAUSED);
+  }
+
+  @Test
+  void shouldWriteAndRestoreTheSnapshotOfItsVersion() throws IOException {
+    end();
+    List<String> snapshot = new ArrayList<>();
+    SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
+
+    Golden.assertSame(FILE, snapshot);
+    Iterator<String> frames = Golden.lines(FILE).iterator();
+    SeatEngine restored =
+        SnapshotCodec.restore(() -> frames.hasNext() ? HEX.parseHex(frames.next()) : null);
+    assertThat(restored.view().stateHash()).isEqualTo(shard.engine.view().stateHash());
+  }
+}
