@@ -62,7 +62,7 @@ export class WaitingListPage extends LitElement {
   constructor() {
     super();
     this.event = '';
-    /** @type {{show: {startsAt?: string}, seller?: object} | null} */
+    /** @type {{show: {startsAt?: string, endsAt?: string}, seller?: object} | null} */
     this.about = null;
     /** @type {List | null} */
     this.list = null;
@@ -162,7 +162,7 @@ export class WaitingListPage extends LitElement {
   render() {
     const { about, list, entry, failure } = this;
     return html`<main>${renderHeaderImage()}${renderVenue()}<p class="quiet">${text('title')}</p>${list ? html`<h1>${list.eventName}</h1>` : nothing}
-      ${list && about?.show.startsAt ? html`<p id="starts">${timeAt(about.show.startsAt, list.timeZone, TIME_FORMAT)}</p>` : nothing}
+      ${list && about?.show.startsAt ? html`<p id="starts">${timeAt(about.show.startsAt, list.timeZone, TIME_FORMAT, about.show.endsAt)}</p>` : nothing}
       <div aria-live="polite">${list && entry ? this.renderEntry(list, entry) : nothing}
         ${list && this.linkEnded ? renderLinkEnded(list) : nothing}</div>
       ${list && (!entry || (entry.status in ENDINGS && entry.status !== 'purchased')) ? this.renderJoin(list) : nothing}

@@ -1,14 +1,14 @@
 // @ts-check
 import { css, html, nothing } from 'lit';
 import { dateTable, renderSales, renderTable } from './date-table.js';
-import { WishOnce, eventPath } from './office-desk.js';
+import { OfficeRefusal, WishOnce, eventPath } from './office-desk.js';
 import { dateOf } from './office-names.js';
 import { OfficePart } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { toLocal } from './office-time.js';
 import { dateState, differencesOf } from './run-words.js';
-import { datesOf, timesOf } from './show-dates.js';
+import { datesOf, exactInstant, timesOf } from './show-dates.js';
 import { language } from './language.js';
 import { textsOf } from './texts.js';
 
@@ -30,11 +30,14 @@ export class OfficeDates extends OfficePart {
     weekdays: { state: true },
     same: { state: true },
     run: { state: true },
-    drafts: { state: true },
+    twins: { state: true },
+    taken: { state: true },
   };
 
   static styles = [office, dateTable, css`
     @media (min-width: 721px) { table { width: calc(100% + 28px); margin: 0 -14px -10px; } }
+    #preview { margin: 0; padding: 10px 14px; max-height: 230px; overflow-y: auto; list-style: none; border: 1px solid var(--line); border-radius: 12px; line-height: 1.7; }
+    #preview .skipped { color: var(--muted); }
   `];
 
   constructor() {
@@ -50,8 +53,10 @@ export class OfficeDates extends OfficePart {
     this.same = false;
     /** @type {import('./run-words.js').RunDate[]} */
     this.run = [];
-    /** @type {string[]} the keys of the dates that were added as drafts, and are not yet on sale */
-    this.drafts = [];
+    /** Whether dates are added although the run has others at their times. */
+    this.twins = false;
+    /** The run's start times. A failed request leaves them as they were, so that its retry is the same request. @type {Set<number>} */
+    this.taken = new Set();
     this.wish = new WishOnce();
   }
 
@@ -60,8 +65,13 @@ export class OfficeDates extends OfficePart {
     this.load();
   }
 
-  load() {
-    return this.latest(() => this.desk.get(eventPath(this.event, 'run')), (/** @type {{dates: OfficeDates['run']}} */ { dates }) => (this.run = dates));
+  load(hasFailed = false) {
+    return this.latest(() => this.desk.get(eventPath(this.event, 'run')), (/** @type {{dates: OfficeDates['run']}} */ { dates }) => {
+      this.run = dates;
+      if (!hasFailed) {
+        this.taken = new Set(dates.filter(({ locked }) => locked !== 'cancelled').map(({ startsAt = '' }) => Date.parse(startsAt)));
+      }
+    });
   }
 
   /** Most shows begin at the same time on all their days. */
@@ -69,9 +79,21 @@ export class OfficeDates extends OfficePart {
     this.times ||= toLocal(this.startsAt, this.zone).slice(11);
   }
 
-  get dates() {
+  /** The dates that the form describes, each with the reason why it is skipped, if any. */
+  get planned() {
     const { first, last, weekdays, zone } = this;
-    return first ? datesOf({ first, last: last || first, weekdays, times: timesOf(this.times), zone }) : [];
+    const locals = first ? datesOf({ first, last: last || first, weekdays: last > first ? weekdays : WEEKDAYS, times: timesOf(this.times).times }) : [];
+    return locals.map((local) => {
+      const startsAt = exactInstant(local, zone);
+      const millis = Date.parse(startsAt ?? '');
+      const exists = this.taken.has(millis);
+      const skipped = [[!startsAt, 'noSuchTime'], [exists && !this.twins, 'dateExists'], [millis < Date.now(), 'datePast']].find(([applies]) => applies)?.[1];
+      return { local, startsAt, exists, skipped };
+    });
+  }
+
+  get drafts() {
+    return this.run.filter(({ saleState, saleStopped, locked }) => saleState === 'draft' && !saleStopped && !locked).map(({ key }) => key);
   }
 
   /** @param {number} day */
@@ -82,33 +104,37 @@ export class OfficeDates extends OfficePart {
   /** @param {Event} event */
   async make(event) {
     event.preventDefault();
-    const wish = { dates: this.dates.map((startsAt) => ({ startsAt })), sameSale: this.same, sameGroup: true };
-    await this.attempt(async () => {
+    const dates = this.planned.filter(({ skipped }) => !skipped).map(({ startsAt }) => ({ startsAt }));
+    const wish = { dates, sameSale: this.same, sameGroup: true, allowSameTime: this.twins || undefined };
+    const made = await this.attempt(async () => {
       const path = eventPath(this.event, 'copies');
       const { items } = await this.wish.ask(wish, (/** @type {string} */ key) => this.desk.post(path, wish, key));
-      this.drafts = wish.sameSale ? [] : items.map((/** @type {{key: string}} */ { key }) => key);
+      this.twins = false;
       this.say(text('made', { count: items.length }));
+      return true;
     });
     // Also after a failure, which keeps the dates added before it.
-    await this.load();
+    await this.load(!made);
   }
 
   async openAll() {
     await this.attempt(async () => {
-      for (const key of this.drafts) {
-        await this.desk.put(eventPath(key, 'sale', 'state'), { state: 'on-sale' });
+      const { dates } = await this.desk.post(eventPath(this.event, 'run', 'opening'), { dates: this.drafts });
+      const rejected = dates.find((/** @type {{outcome: string}} */ { outcome }) => outcome === 'rejected');
+      if (rejected) {
+        throw new OfficeRefusal(422, rejected);
       }
-      this.drafts = [];
       this.say(text('allOpened'));
     });
     await this.load();
   }
 
   render() {
-    const { run } = this;
+    const { run, drafts } = this;
     return html`<div class="stack">${run.length > 1 ? html`<section class="card stack tight">
       <div class="line ends"><div><h2>${officeText('run.dates', { count: run.length })}</h2><p class="hint">${officeText('run.hint')}</p></div>
         <button class="plain small" @click=${() => /** @type {HTMLElement} */ (this.renderRoot.querySelector('#first')).focus()}>${text('dates')}</button></div>
+      ${drafts.length > 0 ? html`<div><button class="go small" id="open-all" ?disabled=${this.busy} @click=${this.openAll}>${text('openAll', { count: drafts.length })}</button></div>` : nothing}
       ${renderTable(officeText('run.date'), run.map((date) => this.renderDate(date)))}</section>` : nothing}
       ${this.renderForm()}</div>`;
   }
@@ -122,7 +148,9 @@ export class OfficeDates extends OfficePart {
   }
 
   renderForm() {
-    const { dates } = this;
+    const { planned } = this;
+    const { unclear } = timesOf(this.times);
+    const count = unclear.length > 0 ? 0 : planned.filter(({ skipped }) => !skipped).length;
     const day = new Intl.DateTimeFormat(language, { weekday: 'short', timeZone: 'UTC' });
     const value = (/** @type {'first' | 'last' | 'times'} */ name) => (/** @type {{target: HTMLInputElement}} */ { target }) => {
       this[name] = target.value;
@@ -136,11 +164,20 @@ export class OfficeDates extends OfficePart {
       </div>
       ${this.last > this.first ? html`<div class="line" role="group" aria-label=${text('weekdays')}>${WEEKDAYS.map((one) => html`
         <label class="check"><input type="checkbox" .checked=${this.weekdays.includes(one)} @change=${() => this.turn(one)}>${day.format(Date.UTC(2023, 0, 1 + one))}</label>`)}</div>` : nothing}
+      ${unclear.length > 0 ? html`<p class="notice warn" id="unclear" role="status">${text('unclearTime', { time: unclear[0] })}</p>` : this.renderPreview(planned)}
       <label class="check"><input id="same" type="checkbox" .checked=${this.same} @change=${() => (this.same = !this.same)}> ${text('sameSale')}</label>
       ${this.same ? nothing : html`<p class="hint">${text('asDrafts')}</p>`}
-      ${dates.length > MOST_DATES ? html`<p class="notice warn">${text('tooMany', { most: MOST_DATES })}</p>` : nothing}
-      <div class="line"><button class="go" id="make" ?disabled=${this.busy || dates.length === 0 || dates.length > MOST_DATES}>${dates.length > 0 ? text('make', { count: dates.length }) : text('addDates')}</button></div>
-      ${this.drafts.length > 0 ? html`<div><button type="button" class="plain" id="open-all" ?disabled=${this.busy} @click=${this.openAll}>${text('openAll')}</button></div>` : nothing}</form>`;
+      ${count > MOST_DATES ? html`<p class="notice warn">${text('tooMany', { most: MOST_DATES })}</p>` : nothing}
+      <div class="line"><button class="go" id="make" ?disabled=${this.busy || count === 0 || count > MOST_DATES}>${count > 0 ? text('make', { count }) : text('addDates')}</button></div></form>`;
+  }
+
+  /** @param {OfficeDates['planned']} planned */
+  renderPreview(planned) {
+    return planned.length === 0 ? nothing : html`
+      <ul id="preview" tabindex="0" aria-label=${text('preview')}>${planned.map(({ local, skipped }) => html`
+        <li class=${skipped ? 'skipped' : ''}>${dateOf({ startsAt: `${local}Z` })}${skipped ? ` · ${text(`skipped.${skipped}`)}` : ''}</li>`)}</ul>
+      ${planned.some(({ exists }) => exists) ? html`
+        <label class="check"><input id="twins" type="checkbox" .checked=${this.twins} @change=${() => (this.twins = !this.twins)}> ${text('twins')}</label>` : nothing}`;
   }
 }
 

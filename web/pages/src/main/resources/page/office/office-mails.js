@@ -12,15 +12,13 @@ const text = textsOf('about');
 
 /** Mails to everybody with tickets of a show; nothing where the node sends none. */
 export class OfficeMails extends OfficePart {
-  static properties = { event: {}, changes: { type: Number }, rule: { state: true }, its: { state: true } };
+  static properties = { event: {}, rule: { state: true }, its: { state: true } };
 
   static styles = office;
 
   constructor() {
     super();
     this.event = '';
-    /** How often date, doors or place were changed: each time the organiser is asked. */
-    this.changes = 0;
     /** @type {MailRule | null} */
     this.rule = null;
     /** When this show's buyers are reminded. @type {ShowReminder | null} */
@@ -32,18 +30,12 @@ export class OfficeMails extends OfficePart {
     this.latest(() => Promise.all([this.desk.get('/v1/mails/reminder'), this.desk.get(this.path)]), (/** @type {[MailRule, ShowReminder]} */ [rule, its]) => {
       this.rule = rule;
       this.its = its;
+      this.tell('sends-mail', rule.sends);
     });
   }
 
   get path() {
     return eventPath(this.event, 'mails', 'reminder');
-  }
-
-  /** @param {Map<string, unknown>} changed */
-  updated(changed) {
-    if (changed.has('changes') && this.changes > 0) {
-      this.dialog?.showModal();
-    }
   }
 
   get dialog() {

@@ -5,13 +5,17 @@ import { eventPath } from './office-desk.js';
 import './office-mails.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
-import { isZone, ownZone, toInstant, toLocal, zones } from './office-time.js';
+import { isZone, ownZone, toLocal, zones } from './office-time.js';
 import './poster-field.js';
 import { saveForDates } from './run-scope.js';
 import { DETAILS, DETAIL_FIELDS } from './run-words.js';
+import { exactInstant, shiftLocal } from './show-dates.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('about');
+
+/** The form's times by their ids, with their names in the API. */
+const TIMES = /** @type {const} */ ({ starts: 'startsAt', doors: 'doorsAt', ends: 'endsAt', 'sale-ends': 'saleEndsAt' });
 
 /** @typedef {{name?: string, street?: string, postalCode?: string, town?: string, country?: string}} Place */
 /**
@@ -28,7 +32,9 @@ export class OfficeShow extends OfficePart {
     zone: {},
     show: { state: true },
     picture: { state: true },
-    changes: { state: true },
+    typed: { state: true },
+    sendsMail: { state: true },
+    hasTwin: { state: true },
   };
 
   static styles = [office, css`
@@ -43,8 +49,13 @@ export class OfficeShow extends OfficePart {
     /** @type {Show | null} */
     this.show = null;
     this.picture = '';
-    /** How often something was changed that people with tickets have to know. */
-    this.changes = 0;
+    /** The details as they are typed; null until something is. @type {Show | null} */
+    this.typed = null;
+    this.sendsMail = false;
+    /** Whether the typed start was rejected because another date of the run has it. */
+    this.hasTwin = false;
+    /** The times that were edited by hand, and no longer move with the start. @type {Set<string>} */
+    this.pinned = new Set();
     /** The form's values when it was last loaded or saved. @type {Record<string, unknown>} */
     this.stored = {};
   }
@@ -62,47 +73,85 @@ export class OfficeShow extends OfficePart {
     return this.show?.timeZone || this.zone || ownZone();
   }
 
+  /** @param {string} id */
+  field(id) {
+    return /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`));
+  }
+
+  /** @param {Event} event */
+  follow({ target }) {
+    const { id, value } = /** @type {HTMLInputElement} */ (target);
+    this.pinned.add(id);
+    if (id === 'starts') {
+      this.hasTwin = false;
+      for (const other of Object.keys(TIMES).filter((each) => !this.pinned.has(each))) {
+        this.field(other).value = shiftLocal(String(this.stored[other]), String(this.stored.starts), value);
+      }
+    }
+    this.typed = isZone(this.typedZone) ? this.read() : null;
+  }
+
+  get typedZone() {
+    return this.field('zone').value.trim() || 'UTC';
+  }
+
+  /** @returns {Show} */
+  read() {
+    const typed = (/** @type {string} */ id) => this.field(id).value.trim() || undefined;
+    const zone = this.typedZone;
+    // The form has no seconds, and dropping them would count as a change.
+    const times = Object.entries(TIMES).map(([id, name]) =>
+      [name, zone === this.told && this.field(id).value === this.stored[id] ? this.show?.[name] : exactInstant(typed(id) ?? '', zone) ?? undefined]);
+    const name = typed('venue');
+    const age = typed('age');
+    return {
+      ...Object.fromEntries(times), timeZone: zone, subtitle: typed('subtitle'),
+      place: name && { name, street: typed('street'), postalCode: typed('postal-code'), town: typed('town'), country: typed('country') },
+      text: typed('text'), organiser: typed('organiser'), website: typed('website'), ageLimit: age && Number(age), access: typed('access'),
+      picture: this.picture || undefined, listed: this.field('listed').checked,
+    };
+  }
+
   /** @param {Event} event */
   async save(event) {
     event.preventDefault();
-    const typed = (/** @type {string} */ id) =>
-      /** @type {HTMLInputElement} */ (this.renderRoot.querySelector(`#${id}`)).value.trim() || undefined;
-    const zone = typed('zone') ?? 'UTC';
+    const zone = this.typedZone;
     if (!isZone(zone)) {
       this.say(text('noZone', { zone }), 'warn');
       return;
     }
-    const time = (/** @type {string} */ id) => toInstant(typed(id) ?? '', zone) ?? undefined;
-    const name = typed('venue');
-    const place = name && { name, street: typed('street'), postalCode: typed('postal-code'), town: typed('town'), country: typed('country') };
-    const age = typed('age');
-    const show = {
-      subtitle: typed('subtitle'), startsAt: time('starts'), endsAt: time('ends'), doorsAt: time('doors'), timeZone: zone, place,
-      text: typed('text'), organiser: typed('organiser'), website: typed('website'), ageLimit: age && Number(age), access: typed('access'),
-      picture: this.picture || undefined, saleEndsAt: time('sale-ends'),
-      listed: /** @type {HTMLInputElement} */ (this.renderRoot.querySelector('#listed')).checked,
-    };
-    await this.attempt(async () => {
-      const before = this.show ?? {};
-      const after = await saveForDates(this, 'details', () => this.store(typed('name'), show), this.settingsToShare());
-      this.changes += isMoved(before, after) ? 1 : 0;
-    });
+    const show = this.read();
+    const [skipped] = Object.entries(TIMES).find(([id, name]) => this.field(id).value && !show[name]) ?? [];
+    if (skipped) {
+      this.say(text('noSuchTime', { field: text(`field.${skipped}`) }), 'warn');
+      return;
+    }
+    // The form has moved its own times already.
+    const keep = ['doors', 'end', 'sales-end', ...(this.field('move-deadlines')?.checked === false ? ['tiers', 'payment-deadlines'] : [])];
+    const rescheduling = { keep, notifyBuyers: this.field('notify')?.checked, allowSameTime: this.field('twin')?.checked };
+    const name = this.field('name').value.trim();
+    await this.attempt(() => saveForDates(this, 'details', () => this.store(name, { ...show, rescheduling }), this.settingsToShare(), rescheduling.notifyBuyers));
   }
 
   /**
-   * @param {string | undefined} name
+   * @param {string} name
    * @param {object} show
-   * @returns {Promise<Show>}
    */
   async store(name, show) {
     if (name !== this.name) {
       this.tell('changed', { known: await this.desk.patch(eventPath(this.event), { name }) });
     }
-    const kept = await this.desk.put(eventPath(this.event, 'show'), show);
+    const kept = await this.desk.put(eventPath(this.event, 'show'), show).catch((/** @type {{code?: string}} */ error) => {
+      this.hasTwin ||= error.code === 'DATE_EXISTS';
+      throw error;
+    });
+    const notifies = this.field('notify')?.checked;
     this.show = kept.show;
+    this.typed = null;
+    this.hasTwin = false;
+    this.pinned.clear();
     this.tell('changed', { show: kept.show });
-    this.say(text('saved'));
-    return kept.show;
+    this.say(notifies ? `${text('saved')} ${text('notified')}` : text('saved'));
   }
 
   /** @param {Map<string, unknown>} changed */
@@ -114,7 +163,7 @@ export class OfficeShow extends OfficePart {
 
   /** @returns {Record<string, unknown>} the form's values by id */
   values() {
-    const fields = /** @type {HTMLInputElement[]} */ ([...this.renderRoot.querySelectorAll('input, textarea, select')]);
+    const fields = /** @type {HTMLInputElement[]} */ ([...this.renderRoot.querySelectorAll(':is(input, textarea, select):not(#consequences *)')]);
     return { ...Object.fromEntries(fields.map(({ id, type, checked, value }) => [id, type === 'checkbox' ? checked : value])), poster: this.picture };
   }
 
@@ -140,7 +189,7 @@ export class OfficeShow extends OfficePart {
       <label>${text(`field.${id}`)} <input id=${id} type=${type} maxlength=${most} autocomplete="off" .value=${value ?? ''}></label>`;
     const time = (/** @type {string} */ id, /** @type {string | undefined} */ value) => html`
       <label>${text(`field.${id}`)} <input id=${id} type="datetime-local" .value=${toLocal(value, zone)}></label>`;
-    return html`<div class="stack"><form class="card stack work" @submit=${this.save}>
+    return html`<div class="stack"><form class="card stack work" @submit=${this.save} @input=${this.follow}>
       <h2>${text('title')}</h2><p class="hint">${text('hint')}</p>
       <label>${text('name')} <input id="name" required maxlength="256" autocomplete="off" .value=${this.name}></label>
       <div class="fields">${time('starts', show.startsAt)} ${time('doors', show.doorsAt)} ${time('ends', show.endsAt)}
@@ -157,8 +206,26 @@ export class OfficeShow extends OfficePart {
         ${time('sale-ends', show.saleEndsAt)}</div>
       <label>${text('access')} <textarea id="access" maxlength="1000" .value=${show.access ?? ''}></textarea></label>
       <label class="check"><input id="listed" type="checkbox" .checked=${show.listed ?? true}> ${text('listed')}</label>
+      ${this.renderConsequences(show)}
       <div><button class="go" id="save-show" ?disabled=${this.busy}>${text('save')}</button></div></form>
-      <office-mails .desk=${this.desk} .event=${this.event} .changes=${this.changes}></office-mails></div>`;
+      <office-mails .desk=${this.desk} .event=${this.event}
+        @sends-mail=${(/** @type {CustomEvent<boolean>} */ { detail }) => (this.sendsMail = detail)}></office-mails></div>`;
+  }
+
+  /** What saving will do beyond this page. @param {Show} before */
+  renderConsequences(before) {
+    const after = this.typed ?? before;
+    const differs = (/** @type {'startsAt' | 'saleEndsAt'} */ name) => after[name] && Date.parse(after[name]) !== Date.parse(before[name] ?? '');
+    const isPast = (/** @type {'startsAt' | 'saleEndsAt'} */ name) => differs(name) && Date.parse(after[name] ?? '') < Date.now();
+    const warnings = [isPast('startsAt') && text('startPast'), isPast('saleEndsAt') && text('salesEndPast')].filter(Boolean);
+    const moves = before.startsAt && differs('startsAt');
+    const notifies = this.sendsMail && isMoved(before, after) && !isPast('startsAt');
+    return warnings.length === 0 && !moves && !notifies && !this.hasTwin ? nothing : html`<div class="notice stack tight" id="consequences">
+      ${warnings.length > 0 ? html`<p role="status"><b>${warnings.join(' ')}</b></p>` : nothing}
+      ${moves ? html`<p>${text('timesFollow')}</p>
+        <label class="check"><input id="move-deadlines" type="checkbox" checked> ${text('moveDeadlines')}</label>` : nothing}
+      ${notifies ? html`<label class="check"><input id="notify" type="checkbox" checked> ${text('notify')}</label>` : nothing}
+      ${this.hasTwin ? html`<label class="check"><input id="twin" type="checkbox"> ${text('twins')}</label>` : nothing}</div>`;
   }
 }
 
@@ -169,7 +236,7 @@ export class OfficeShow extends OfficePart {
  * @param {Show} after
  */
 function isMoved(before, after) {
-  const said = (/** @type {Show} */ { startsAt, doorsAt, place }) => [startsAt, doorsAt, place?.name, place?.street, place?.town];
+  const said = (/** @type {Show} */ { startsAt, doorsAt, place }) => [startsAt && Date.parse(startsAt), doorsAt && Date.parse(doorsAt), place?.name, place?.street, place?.town];
   const then = said(before);
   return said(after).some((fact, at) => then[at] && fact !== then[at]);
 }

@@ -32,6 +32,7 @@ export class RunDialog extends LitElement {
   constructor() {
     super();
     this.aspect = '';
+    this.notifyBuyers = true;
     /** @type {string[]} */
     this.settings = [];
     /** @type {RunDate[]} */
@@ -94,7 +95,6 @@ export class RunDialog extends LitElement {
       locked > 0 && text('run.leftAlone', { count: locked }),
       settings.includes('prices') && text('run.pricesNote'),
       settings.includes('times') && text('run.timesNote'),
-      (settings.includes('times') || settings.includes('venue')) && text('run.noMail'),
     ].filter(Boolean);
     return html`<h2 id="title">${text(`run.ask.${this.aspect}`)}</h2>
       ${differing.length > 0 ? html`<p class="notice warn">${text('run.differing', { count: differing.length })}</p>` : nothing}
@@ -104,6 +104,8 @@ export class RunDialog extends LitElement {
           <span>${date.differences?.includes('name') ? eveningName(date) : dateOf(date) || text('noDate')}
             ${own ? html`<small>${chosen.has(date.key) ? text('run.loses', { settings: own }) : text('run.keeps', { settings: own })}</small>` : nothing}</span></label></li>`)}</ul></div>
       ${notes.length > 0 ? html`<p class="hint">${notes.join(' ')}</p>` : nothing}
+      ${settings.includes('times') || settings.includes('venue') ? html`<label class="check">
+        <input id="run-notify" type="checkbox" .checked=${this.notifyBuyers} @change=${() => (this.notifyBuyers = !this.notifyBuyers)}> ${text('run.notify')}</label>` : nothing}
       <div class="line">
         ${chosen.size > 0 ? html`<button class="go" id="run-all" value="all">${text(chosen.size === this.others.length ? 'run.all' : 'run.some', { count: chosen.size + 1 })}</button>` : nothing}
         <button class="plain" id="run-one" value="one" autofocus>${text('run.one')}</button>

@@ -20,15 +20,16 @@ const text = textsOf('office');
  * @param {'prices' | 'taxes' | 'payment-methods' | 'details' | 'checkout'} aspect
  * @param {() => Promise<T>} save saves this date
  * @param {string[]} settings those that the other dates take over, as the API names them
+ * @param {boolean} notifyBuyers whether to propose emails about a new door time or venue
  * @returns {Promise<T>}
  */
-export async function saveForDates(part, aspect, save, settings = aspect === 'details' ? DETAILS : [aspect]) {
+export async function saveForDates(part, aspect, save, settings = aspect === 'details' ? DETAILS : [aspect], notifyBuyers = true) {
   const { desk, event } = part;
   const others = settings.length > 0 ? await otherDates(part) : [];
   if (others.every(({ locked }) => locked)) {
     return save();
   }
-  const dialog = Object.assign(new RunDialog(), { aspect, settings, others });
+  const dialog = Object.assign(new RunDialog(), { aspect, settings, others, notifyBuyers });
   // Not in the part, which the person may leave while the dates are being saved.
   document.body.append(dialog);
   try {
@@ -38,7 +39,7 @@ export async function saveForDates(part, aspect, save, settings = aspect === 'de
     }
     const saved = await save();
     if (chosen.length > 0) {
-      const missed = await applyTo(chosen, dialog, (dates) => desk.post(eventPath(event, 'run', 'changes'), { settings, dates }));
+      const missed = await applyTo(chosen, dialog, (dates) => desk.post(eventPath(event, 'run', 'changes'), { settings, dates, notifyBuyers: dialog.notifyBuyers && undefined }));
       part.say(missed > 0 ? text('run.missed', { count: missed }) : text('run.saved', { count: chosen.length + 1 }), missed > 0 ? 'warn' : 'good');
     }
     return saved;

@@ -76,10 +76,10 @@ export function renderConfirmation(page) {
  * @param {Order} order
  * @param {import('./show-details.js').Show} show
  */
-function renderEvent({ eventName }, { picture, startsAt, timeZone, place }) {
+function renderEvent({ eventName }, { picture, startsAt, endsAt, timeZone, place }) {
   return html`<div class="event">${picture ? html`<img src="/v1/pictures/${picture}" alt="" @error=${hideBroken}>` : nothing}
     <div><h3>${eventName}</h3>
-      ${startsAt ? html`<p class="when">${summaryOf({ startsAt, timeZone })}</p>` : nothing}
+      ${startsAt ? html`<p class="when">${summaryOf({ startsAt, endsAt, timeZone })}</p>` : nothing}
       ${place ? html`<p>${addressOf(place)}</p>` : nothing}</div></div>`;
 }
 

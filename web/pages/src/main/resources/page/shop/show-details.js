@@ -30,7 +30,10 @@ export function addressOf({ name, street, postalCode, town, country = '' }) {
  * @param {string} event
  */
 export function renderDetails(show, event) {
-  const clock = (/** @type {string | undefined} */ at) => (at ? timeAt(at, show.timeZone || 'UTC', { timeStyle: 'short' }) : '');
+  const zone = show.timeZone || 'UTC';
+  const day = (/** @type {string} */ at) => timeAt(at, zone, { dateStyle: 'medium' });
+  const clock = (/** @type {string | undefined} */ at) =>
+    at && timeAt(at, zone, { dateStyle: day(at) === day(show.startsAt ?? '') ? undefined : 'medium', timeStyle: 'short' });
   const rows = [
     [text('showDoors'), clock(show.doorsAt)],
     [text('showBegins'), clock(show.startsAt)],

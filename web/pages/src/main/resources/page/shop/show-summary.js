@@ -9,8 +9,8 @@ const text = textsOf('shop');
  * @param {import('./show-details.js').Show} show
  * @param {string} house stands in for the venue
  */
-export function summaryOf({ startsAt, timeZone, place, ageLimit }, house = '') {
-  const when = startsAt ? timeAt(startsAt, timeZone || 'UTC', { weekday: 'short', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' }) : '';
+export function summaryOf({ startsAt, endsAt, timeZone, place, ageLimit }, house = '') {
+  const when = startsAt ? timeAt(startsAt, timeZone || 'UTC', { weekday: 'short', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' }, endsAt) : '';
   const where = place ? [place.name, place.town].filter(Boolean).join(', ') : house;
   return [when, where, ageLimit ? text('showFromAge', { count: ageLimit }) : ''].filter(Boolean).join(' · ');
 }

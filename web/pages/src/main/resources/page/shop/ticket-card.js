@@ -18,7 +18,7 @@ const text = textsOf('ticket');
  *   seat: string, categoryName: string, ticketTypeName: string, test: boolean, code: string | null, picture: string | null,
  *   link: string, url: string, resale?: {status: string, returnable: boolean, transferable: boolean, refund?: number},
  *   price?: {currency: string, currencyDigits: number},
- *   show: { subtitle: string, startsAt: string | null, doorsAt: string | null, timeZone: string, house: string, town: string, ageLimit?: number }
+ *   show: { subtitle: string, startsAt: string | null, endsAt?: string, doorsAt: string | null, timeZone: string, house: string, town: string, ageLimit?: number }
  * }} Ticket
  */
 
@@ -124,11 +124,11 @@ function renderVoid({ resale }) {
 
 /** @param {Ticket} ticket */
 function renderShow({ show }) {
-  const { startsAt, doorsAt, timeZone: zone, house, town } = show;
+  const { startsAt, endsAt, doorsAt, timeZone: zone, house, town } = show;
   const day = { weekday: /** @type {const} */ ('long'), day: /** @type {const} */ ('numeric'), month: /** @type {const} */ ('long'), year: /** @type {const} */ ('numeric') };
   const time = { hour: /** @type {const} */ ('2-digit'), minute: /** @type {const} */ ('2-digit') };
   return html`${show.subtitle ? html`<p>${show.subtitle}</p>` : nothing}
-    ${startsAt ? html`<p class="when"><time datetime=${startsAt}>${timeAt(startsAt, zone, { ...day, ...time })}</time></p>` : nothing}
+    ${startsAt ? html`<p class="when"><time datetime=${startsAt}>${timeAt(startsAt, zone, { ...day, ...time }, endsAt)}</time></p>` : nothing}
     ${doorsAt ? html`<p>${text('doors', { time: timeAt(doorsAt, zone, time) })}</p>` : nothing}
     ${house ? html`<p>${[house, town].filter(Boolean).join(', ')}</p>` : nothing}
     ${show.ageLimit ? html`<p>${text('ageLimit', { years: show.ageLimit })}</p>` : nothing}`;

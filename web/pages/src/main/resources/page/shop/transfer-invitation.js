@@ -7,7 +7,7 @@ import { failureOf } from './ticket-resale.js';
 
 /**
  * @typedef {{eventName: string, displayedLabel: string, sender?: string, house?: string, logo?: string,
- *   show?: {startsAt?: string, timeZone: string, house: string, town: string}}} Transfer
+ *   show?: {startsAt?: string, endsAt?: string, timeZone: string, house: string, town: string}}} Transfer
  */
 
 const text = textsOf('ticket');
@@ -70,7 +70,7 @@ export class TransferInvitation extends LitElement {
 
 /** @param {Transfer} transfer */
 function renderTicket({ eventName, displayedLabel, show }) {
-  const when = show?.startsAt && timeAt(show.startsAt, show.timeZone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' });
+  const when = show?.startsAt && timeAt(show.startsAt, show.timeZone, { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric', hour: 'numeric', minute: '2-digit' }, show.endsAt);
   const lines = [when, [show?.house, show?.town].filter(Boolean).join(', '), displayedLabel].filter(Boolean);
   return html`<p><b>${eventName}</b>${lines.map((line) => html`<br>${line}`)}</p>`;
 }

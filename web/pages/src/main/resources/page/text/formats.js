@@ -71,9 +71,12 @@ export function amountOf(amount, currency, digits, shown = digits) {
  * @param {string | number} at
  * @param {string | undefined} timeZone
  * @param {Intl.DateTimeFormatOptions} parts
+ * @param {string} [until] an event's end, which is shown too if the event lasts longer than a night
  */
-export function timeAt(at, timeZone, parts) {
-  return new Date(at).toLocaleString(written(), { ...parts, timeZone });
+export function timeAt(at, timeZone, parts, until = '') {
+  const [from, to] = [new Date(at), new Date(until)];
+  const options = { ...parts, timeZone };
+  return +to - +from > 43_200_000 ? new Intl.DateTimeFormat(written(), options).formatRange(from, to) : from.toLocaleString(written(), options);
 }
 
 /**

@@ -107,6 +107,7 @@ class ModuleArrowsTest {
           "shop.mailguard",
           "shop.mails",
           "shop.messages",
+          "shop.rescheduling",
           "shop.resale",
           "shop.buyers",
           "admin.cells",

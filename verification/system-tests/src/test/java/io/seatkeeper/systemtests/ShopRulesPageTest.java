@@ -249,7 +249,7 @@ class ShopRulesPageTest {
       clerk.click("#make");
       clerk.click("#open-all");
 
-      clerk.awaitText("The new dates are on sale.");
+      clerk.awaitText("The dates are on sale.");
       assertThat(
               new JsonObject(server.get("/v1/events").body())
                   .getJsonArray("items").stream()

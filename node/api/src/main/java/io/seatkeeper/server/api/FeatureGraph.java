@@ -43,6 +43,7 @@ import io.seatkeeper.server.api.shop.payments.PaymentMethods;
 import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
 import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.shop.resale.ResaleFeature;
+import io.seatkeeper.server.api.shop.rescheduling.ReschedulingFeature;
 import io.seatkeeper.server.api.shop.settlements.SettlementsFeature;
 import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -189,6 +190,17 @@ final class FeatureGraph {
             mails.messages(),
             mails.contactMails(),
             details.cancellations()));
+    ReschedulingFeature rescheduling =
+        register(
+            new ReschedulingFeature(
+                context,
+                details.eventDetails(),
+                details.cancellations(),
+                details.runs(),
+                orders.orders(),
+                orders.operations(),
+                payments.paymentMethods(),
+                mails.notifications()));
     ResaleFeature resale =
         register(
             new ResaleFeature(
@@ -268,7 +280,9 @@ final class FeatureGraph {
                 payments.tills(),
                 StoredData.KINDS,
                 cells.homeAssigner(),
-                charts.chartUpdater()));
+                charts.chartUpdater(),
+                details.runs(),
+                rescheduling.rescheduler()));
     register(
         new OverviewFeature(
             context.events(),
@@ -282,7 +296,9 @@ final class FeatureGraph {
             prices.prices(),
             receipts.taxes(),
             checkout.endpoints(),
-            events.index()));
+            events.index(),
+            details.runs(),
+            rescheduling.rescheduler()));
     register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
     register(
         new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));

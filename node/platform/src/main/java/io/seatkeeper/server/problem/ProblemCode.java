@@ -60,6 +60,7 @@ public enum ProblemCode {
   PUZZLE_NOT_SOLVED(400, "The proof of work for the queue is not solved."),
   REGISTRATION_NEEDED(403, "Only registered people can join this queue."),
   REGISTRATION_NOT_OFFERED(409, "This registration method is not offered."),
+  DATE_EXISTS(409, "Another date of the run starts at the same time."),
   DRAW_CLOSING(409, "The queue's draw is about to close."),
   HOLD_TOKEN_UNUSED(409, "The hold token has not been used for a hold yet."),
   CAUSAL_TOKEN_INVALID(400, "The causal token cannot be read."),

@@ -93,6 +93,10 @@ final class Housekeeping {
     run.changeOnce(
         owner, "PUT " + EVENT + "/sale/schedule", JsonObject.of("onSaleAt", later), copy);
     requireShown(run, event, "/v1/events/" + copy + "/sale", "scheduled", true);
+    run.changeOnce(owner, "PUT " + EVENT + "/sale/state", JsonObject.of("state", "draft"), copy);
+    run.changeOnce(owner, "POST " + EVENT + "/run/opening", new JsonObject(), copy);
+    requireShown(run, event, "/v1/events/" + copy + "/sale", "\"on-sale\"", true);
+    run.changeOnce(owner, "PUT " + EVENT + "/sale/state", JsonObject.of("state", "paused"), copy);
     run.changeOnce(owner, "DELETE " + EVENT, null, copy);
     run.changeOnce(owner, "DELETE /v1/deleted-events/{event}", null, copy);
     run.changeOnce(

@@ -79,6 +79,7 @@ final class Operations {
           new Operation("invoice", 0.9, Housekeeping::invoice),
           new Operation("rename", 6, Organiser::rename),
           new Operation("change run", 4, RunChanges::apply),
+          new Operation("postpone", 4, Postponements::move),
           new Operation("cancel event", 2, Organiser::cancelEvent),
           new Operation("delete event", 2, Organiser::deleteEvent),
           new Operation("block seats", 0.5, Organiser::blockSeats),

@@ -95,7 +95,8 @@ final class Organiser {
         run,
         event,
         "/show",
-        JsonObject.of("startsAt", starts.toString(), "timeZone", run.pick(ZONES)));
+        JsonObject.of("startsAt", starts.toString(), "timeZone", run.pick(ZONES))
+            .put("rescheduling", Postponements.silently()));
   }
 
   private static void tax(Run run, Event event, String percent) {

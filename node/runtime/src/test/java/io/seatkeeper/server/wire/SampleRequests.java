@@ -250,6 +250,7 @@ final class SampleRequests {
     get("/v1/runs?limit=5&past=false");
     change(
         "POST", "/v1/events/show/run/changes", "{\"settings\":[\"poster\"],\"dates\":[\"show\"]}");
+    change("POST", "/v1/events/show/run/opening", "{\"dates\":[\"show\"]}");
     get("/v1/events/show/daily-sales?timeZone=UTC");
     get("/v1/events/show/settlement.xlsx?lang=de");
     get("/v1/settlement?from=2000-01-01&until=2099-12-31&timeZone=UTC");

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.ticketing.run.EventSpan;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.time.Instant;
@@ -43,7 +44,12 @@ public final class EventListingTexts {
       return "";
     }
     ZonedDateTime first = starts.getFirst();
-    ZonedDateTime last = starts.getLast();
+    PublicEventListing closing = dates.getLast();
+    Instant ends = closing.ends();
+    ZonedDateTime last =
+        ends != null && EventSpan.lastsSeveralDays(closing.starts(), ends, closing.zone())
+            ? ends.atZone(closing.zone())
+            : starts.getLast();
     if (!first.toLocalDate().equals(last.toLocalDate())) {
       return formatDate(first, "MMMd") + " – " + formatDate(last, "yMMMd");
     }

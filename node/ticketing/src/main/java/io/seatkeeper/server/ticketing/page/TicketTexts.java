@@ -1,6 +1,7 @@
 package io.seatkeeper.server.ticketing.page;
 
 import io.seatkeeper.server.text.Languages;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.time.Instant;
@@ -73,6 +74,21 @@ public final class TicketTexts {
     return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.SHORT)
         .withLocale(locale)
         .format(time.atZone(zone));
+  }
+
+  /** An event's start, and its end too if it lasts several days. Null for one without a date. */
+  public @Nullable String formatTimes(TicketShow show) {
+    if (show.startsAt() == null) {
+      return null;
+    }
+    ZoneId zone = ZoneId.of(show.timeZone());
+    Instant starts = Instant.parse(show.startsAt());
+    if (show.endsAt() == null) {
+      return formatStart(starts, zone);
+    }
+    DateTimeFormatter brief =
+        DateTimeFormatter.ofLocalizedPattern("yMMMEdjm").withLocale(locale).withZone(zone);
+    return brief.format(starts) + " – " + brief.format(Instant.parse(show.endsAt()));
   }
 
   public String doorsOpenAt(Instant time, ZoneId zone) {

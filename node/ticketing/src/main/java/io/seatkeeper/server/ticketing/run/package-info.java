@@ -1,4 +1,4 @@
-/** The rule that groups events into runs. */
+/** The rules that group events into runs, and tell events of several days from others. */
 @NullMarked
 package io.seatkeeper.server.ticketing.run;
 

@@ -12,6 +12,10 @@ public record ResaleTexts(EmailTexts emailTexts, String event) {
     return text("mail.offer").replace("{time}", deadline);
   }
 
+  public String waitingChanged() {
+    return text("mail.waitingChanged");
+  }
+
   public String waitingConfirm() {
     return text("mail.waitingConfirm");
   }

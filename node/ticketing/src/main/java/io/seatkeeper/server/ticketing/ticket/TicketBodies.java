@@ -148,6 +148,8 @@ public final class TicketBodies {
   public record TicketShow(
       @ApiDoc("Empty for none.") String subtitle,
       @ApiDoc(value = "When the event starts.", format = "date-time") @Nullable String startsAt,
+      @ApiDoc(value = "When an event of several days ends; otherwise absent.", format = "date-time")
+          @Nullable String endsAt,
       @ApiDoc(value = "When the doors open.", format = "date-time") @Nullable String doorsAt,
       @ApiDoc("The time zone in which the event's times are shown.") String timeZone,
       @ApiDoc("The venue's name.") String house,

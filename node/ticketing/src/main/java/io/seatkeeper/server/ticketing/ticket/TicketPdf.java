@@ -195,9 +195,9 @@ public final class TicketPdf {
       ZoneId zone = ZoneId.of(show.timeZone());
       float y = writer.wrap(ticket.eventName(), x, top, NAME, room, 2);
       y = writer.wrap(show.subtitle(), x, y, plain, room, 1) - 4;
-      Instant starts = parseTime(show.startsAt());
-      if (starts != null) {
-        y = writer.wrap(texts.formatStart(starts, zone), x, y, TIME, room, 2);
+      String times = texts.formatTimes(show);
+      if (times != null) {
+        y = writer.wrap(times, x, y, TIME, room, 2);
       }
       Instant doors = parseTime(show.doorsAt());
       if (doors != null) {

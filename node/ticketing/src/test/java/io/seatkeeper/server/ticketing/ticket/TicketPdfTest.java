@@ -33,6 +33,7 @@ class TicketPdfTest {
       new TicketShow(
           "A tragedy",
           "2027-01-16T18:30:00Z",
+          null,
           "2027-01-16T17:45:00Z",
           "Europe/Berlin",
           "Theatre",

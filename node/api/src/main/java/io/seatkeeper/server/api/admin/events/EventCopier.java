@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.ObjectUpdate;
 import io.seatkeeper.core.command.ObjectUpdate.ChannelCapacity;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.engine.Limits;
@@ -29,28 +30,20 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.api.inventory.shows.CopyPlanner;
+import io.seatkeeper.server.api.inventory.shows.CopyPlanner.PlannedDate;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copied;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.CopiedEvent;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copies;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.CopyDate;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
-import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
-import io.seatkeeper.server.ticketing.run.RunKeys;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -59,11 +52,6 @@ import org.jspecify.annotations.Nullable;
  * request's, so retrying an interrupted request resumes where it stopped.
  */
 public final class EventCopier {
-  private static final DateTimeFormatter DAY =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT);
-  private static final DateTimeFormatter MINUTE =
-      DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT);
-
   /** The maximum number of steps per date: enough for two million modified objects. */
   private static final int MAX_STEPS_PER_DATE = 20_000;
 
@@ -73,6 +61,7 @@ public final class EventCopier {
   private final EventDetailsStore eventDetails;
   private final PromoCodeStore codes;
   private final TaxStore taxes;
+  private final CopyPlanner planner;
   private final List<DocumentStore<?>> copiedUnchanged;
 
   EventCopier(
@@ -83,7 +72,9 @@ public final class EventCopier {
       PromoCodeStore codes,
       TaxStore taxes,
       DocumentStores stores,
-      DataKinds kinds) {
+      DataKinds kinds,
+      CopyPlanner planner) {
+    this.planner = planner;
     this.assigner = assigner;
     this.dispatcher = dispatcher;
     this.setups = setups;
@@ -159,7 +150,7 @@ public final class EventCopier {
   }
 
   /**
-   * Creates an event for each date.
+   * Creates an event for each date that the run does not have yet.
    *
    * @throws io.seatkeeper.server.problem.ProblemException if a date is rejected; the earlier ones
    *     remain
@@ -169,32 +160,31 @@ public final class EventCopier {
     ShowTimeParser parser =
         ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record());
     boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());
-    String base =
-        Boolean.TRUE.equals(wanted.sameGroup())
-            ? keyPrefixInGroup(event.key())
-            : event.key().replaceFirst("-" + RunKeys.DATE + "$", "") + "-";
-    Map<String, Instant> dates = datesByKey(event.workspace(), wanted.dates(), base, parser.zone());
     List<CopiedEvent> copies = new ArrayList<>();
-    for (Map.Entry<String, Instant> date : dates.entrySet()) {
-      int firstStep = copies.size() * MAX_STEPS_PER_DATE;
-      StepSender steps = new StepSender(exchange, EventDirectory.groupOf(date.getKey()), firstStep);
-      EventPromoCodes coded =
-          codes.get(event).forCopy(sameSale, time -> parser.shiftToStart(time, date.getValue()));
-      int number =
-          createCopy(
-              steps,
-              original.withPrices(parser.shiftTiers(original.prices, date.getValue())),
-              date.getKey(),
-              coded,
-              sameSale && original.isSelling());
-      for (DocumentStore<?> store : copiedUnchanged) {
-        store.copy(event.workspace(), event.key(), date.getKey());
+    List<CopiedEvent> existing = new ArrayList<>();
+    List<PlannedDate> dates =
+        planner.plan(
+            event,
+            wanted,
+            (date, position) -> new StepSender(exchange, date.key(), position).hasBegun(date));
+    for (int position = 0; position < dates.size(); position++) {
+      PlannedDate date = dates.get(position);
+      (date.exists() ? existing : copies)
+          .add(new CopiedEvent(date.key(), date.starts().toString()));
+      if (!date.exists()) {
+        StepSender steps = new StepSender(exchange, date.key(), position);
+        EventPromoCodes coded =
+            codes.get(event).forCopy(sameSale, time -> parser.shiftToStart(time, date.starts()));
+        createCopy(
+            steps,
+            event,
+            original.withPrices(parser.shiftTiers(original.prices, date.starts())),
+            date,
+            coded,
+            sameSale && original.isSelling());
       }
-      eventDetails.copyToDate(event, date.getKey(), date.getValue());
-      taxes.copyTaxes(event.workspace(), event.number(), event.workspace(), number);
-      copies.add(new CopiedEvent(date.getKey(), date.getValue().toString()));
     }
-    return new Copied(copies);
+    return new Copied(copies, existing.isEmpty() ? null : existing);
   }
 
   /**
@@ -216,50 +206,30 @@ public final class EventCopier {
     return number;
   }
 
-  /** The key prefix for additional dates in the event's placement group. */
-  private static String keyPrefixInGroup(String key) {
-    String group = EventDirectory.groupOf(key);
-    String run = RunKeys.of(key);
-    return run.length() > group.length() ? run + "-" : group + ".";
-  }
-
-  /** Maps the new events' keys to their start times. A second key for a day includes the time. */
-  private Map<String, Instant> datesByKey(
-      String workspace, List<CopyDate> dates, String base, ZoneId zone) {
-    Map<String, Instant> keys = new LinkedHashMap<>();
-    for (int at = 0; at < dates.size(); at++) {
-      CopyDate date = dates.get(at);
-      Instant starts =
-          Instant.ofEpochMilli(
-              SaleScheduleBuilder.parseMillis(date.startsAt(), "/dates/" + at + "/startsAt"));
-      String day = base + DAY.format(starts.atZone(zone));
-      String key = date.key() != null ? date.key() : day;
-      if (date.key() == null
-          && (keys.containsKey(day) || startsAtAnotherTime(workspace, day, starts))) {
-        key = base + MINUTE.format(starts.atZone(zone));
-      }
-      if (keys.putIfAbsent(key, starts) != null) {
-        throw Problems.invalidValue("/dates/" + at, "The date " + key + " is given twice.");
-      }
-    }
-    return keys;
-  }
-
-  private boolean startsAtAnotherTime(String workspace, String key, Instant starts) {
-    Instant existing = ShowTimeParser.of(eventDetails.get(workspace, key).record()).starts();
-    return existing != null && !existing.equals(starts);
-  }
-
   /** Submits the commands that create one event, each with its own idempotency key. */
   private final class StepSender implements IdempotentCommandSender {
     private final Exchange exchange;
     private final String group;
     private int next;
 
-    StepSender(Exchange exchange, String group, int first) {
+    /**
+     * @param position that of the event's date in the request
+     */
+    StepSender(Exchange exchange, String key, int position) {
       this.exchange = exchange;
-      this.group = group;
-      this.next = first;
+      this.group = EventDirectory.groupOf(key);
+      this.next = position * MAX_STEPS_PER_DATE;
+    }
+
+    /** Whether an earlier attempt of the same request has created this event. */
+    boolean hasBegun(EventMetadata event) {
+      RequestKey first = exchange.keys().requestKey(group, null, next);
+      return event
+          .shard()
+          .read(
+              view ->
+                  view.outcomeOf(first) instanceof EventCreated created
+                      && created.event() == event.number());
     }
 
     @Override
@@ -272,9 +242,16 @@ public final class EventCopier {
     }
   }
 
-  private int createCopy(
-      StepSender steps, Original original, String key, EventPromoCodes coded, boolean sameSale)
+  /** The sale comes last, so that nothing is sold without its date or taxes. */
+  private void createCopy(
+      StepSender steps,
+      EventMetadata event,
+      Original original,
+      PlannedDate date,
+      EventPromoCodes coded,
+      boolean sameSale)
       throws InterruptedException {
+    String key = date.key();
     EventShardAssigner.EventPlacement place =
         assigner.assignAndProvision(original.workspace, key, original.chart, original.chartVersion);
     Shard shard = place.shard();
@@ -285,6 +262,11 @@ public final class EventCopier {
           original.workspace, key, kept -> kept.equals(EventPromoCodes.NONE) ? coded : kept);
     }
     copyPricesAndObjects(steps, shard, original, number);
+    for (DocumentStore<?> store : copiedUnchanged) {
+      store.copy(event.workspace(), event.key(), key);
+    }
+    taxes.copyTaxes(event.workspace(), event.number(), event.workspace(), number);
+    eventDetails.copyToDate(event, key, date.starts());
     SaleSchedule schedule = original.sale.schedule();
     if (sameSale && !schedule.equals(SaleSchedule.NONE)) {
       steps.send(shard, new ScheduleSale(number, schedule));
@@ -292,7 +274,6 @@ public final class EventCopier {
     if (sameSale && original.sale.state() == SaleState.ON_SALE) {
       steps.send(shard, new SetSaleState(number, SaleState.ON_SALE));
     }
-    return number;
   }
 
   private static int createDraft(

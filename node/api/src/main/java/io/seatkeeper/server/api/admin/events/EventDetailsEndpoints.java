@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.admin.events;
 
+import static io.seatkeeper.core.command.KeyRole.BOX_OFFICE;
+import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
@@ -7,10 +9,11 @@ import io.seatkeeper.core.command.WaitingListCommand;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.events.PublicShowBodies.KeptShow;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.UpdateResult;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
@@ -19,6 +22,7 @@ import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copied;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.FurtherDate;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Rescheduling;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventListingCache;
@@ -28,6 +32,7 @@ import io.seatkeeper.server.api.inventory.shows.PictureStore;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -36,12 +41,13 @@ import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.text.UrlInput;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints for an event's public details and for adding dates. */
 public final class EventDetailsEndpoints {
+  private static final String PATH = "/v1/events/{event}/show";
 
   private final TimeSource time;
   private final ResalePolicy resale;
@@ -52,6 +58,7 @@ public final class EventDetailsEndpoints {
   private final OrganiserProfileStore profiles;
   private final EventListingCache listings;
   private final EventCopier copier;
+  private final EventRescheduler rescheduler;
   private final DocumentStore<CheckoutSettings> checkoutSettings;
   private final OnlineSaleGate onlineSale;
   private final SellerEndpoints sellers;
@@ -67,6 +74,7 @@ public final class EventDetailsEndpoints {
       OnlineSaleGate onlineSale,
       SellerEndpoints sellers,
       EventCopier copier,
+      EventRescheduler rescheduler,
       ResalePolicy resale,
       TimeSource time) {
     this.events = events;
@@ -79,30 +87,49 @@ public final class EventDetailsEndpoints {
     this.onlineSale = onlineSale;
     this.sellers = sellers;
     this.copier = copier;
+    this.rescheduler = rescheduler;
     this.resale = resale;
     this.time = time;
   }
 
   public List<Route> routes() {
-    List<Route> routes =
-        new ArrayList<>(
-            new DocumentEndpoint<>(
-                    events,
-                    eventDetails.documents(),
-                    this::validateAndNormalise,
-                    this::detailsResponse,
-                    time)
-                .routes("/v1/events/{event}/show", RouteAccess.OPEN, KeptShow.class));
-    routes.add(
+    return List.of(
+        Route.read(PATH, EVENT, RouteAccess.OPEN)
+            .allowing(READER, BOX_OFFICE)
+            .returning(200, KeptShow.class)
+            .handle(this::read),
+        Route.put(PATH, EVENT, SECRET)
+            .accepting(Show.class)
+            .returning(200, KeptShow.class)
+            .handle(this::set),
         Route.post("/v1/events/{event}/copies", EVENT, SECRET)
             .accepting(Copies.class)
             .returning(201, Copied.class)
             .handle(this::copyToDates));
-    return routes;
+  }
+
+  private ApiResponse read(Exchange exchange) {
+    EventMetadata event = events.find(exchange);
+    return detailsResponse(event, eventDetails.get(event.workspace(), event.key()));
+  }
+
+  private ApiResponse set(Exchange exchange) throws InterruptedException {
+    Show typed = exchange.body(Show.class);
+    EventMetadata event = events.find(exchange);
+    Show wanted = validateAndNormalise(event, typed.withoutRescheduling());
+    UpdateResult<Show> stored =
+        rescheduler.change(
+            event,
+            _ -> wanted,
+            Objects.requireNonNullElse(typed.rescheduling(), Rescheduling.DEFAULT));
+    long revision = DocumentStore.revisionOf(stored.reply());
+    return CommandDispatcher.withCausalToken(
+        detailsResponse(event, Versioned.of(event, revision, time.millis(), stored.record())),
+        stored.reply());
   }
 
   private Show validateAndNormalise(EventMetadata metadata, Show typed) {
-    ShowTimeParser.of(typed);
+    var _ = ShowTimeParser.inAnyOrder(typed);
     validateWebsiteAndCountry(typed);
     Show show = OffsetTimeZone.withInferredZone(typed, zoneOfSale(metadata));
     if (show.picture() != null && !pictures.contains(metadata.workspace(), show.picture())) {
@@ -125,8 +152,7 @@ public final class EventDetailsEndpoints {
         show.place() == null ? null : show.place().country(), "/place/country");
   }
 
-  private ApiResponse detailsResponse(
-      Exchange exchange, EventMetadata metadata, Versioned<Show> kept) {
+  private ApiResponse detailsResponse(EventMetadata metadata, Versioned<Show> kept) {
     String name =
         metadata
             .shard()

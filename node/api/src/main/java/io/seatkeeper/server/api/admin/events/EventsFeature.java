@@ -12,11 +12,13 @@ import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSett
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
+import io.seatkeeper.server.api.inventory.shows.CopyPlanner;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventListingCache;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.shows.PictureStore;
+import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -24,6 +26,7 @@ import io.seatkeeper.server.api.shop.payments.TillStore;
 import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
 import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
+import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
@@ -54,7 +57,9 @@ public final class EventsFeature extends ApiFeature {
       TillStore tills,
       DataKinds kinds,
       HomeAssigner homeAssigner,
-      EventChartUpdater chartUpdater) {
+      EventChartUpdater chartUpdater,
+      RunSchedule runs,
+      EventRescheduler rescheduler) {
     ShardRouter shards = context.shards();
     EventDirectory events = context.events();
     CommandDispatcher dispatcher = context.dispatcher();
@@ -84,7 +89,7 @@ public final class EventsFeature extends ApiFeature {
         new DeletionEndpoints(
                 shards, events, dispatcher, eventDetails, deletedDocuments, blocks, context.time())
             .routes());
-    addRoutes(new SaleEndpoints(events, dispatcher, saleBodies).routes());
+    addRoutes(new SaleEndpoints(events, dispatcher, saleBodies, eventDetails).routes());
     copier =
         new EventCopier(
             new EventShardAssigner(shards, events, dispatcher, setups),
@@ -94,7 +99,8 @@ public final class EventsFeature extends ApiFeature {
             promoCodes,
             taxes,
             context.stores(),
-            kinds);
+            kinds,
+            new CopyPlanner(events, eventDetails, runs));
     addRoutes(
         new EventDetailsEndpoints(
                 events,
@@ -107,6 +113,7 @@ public final class EventsFeature extends ApiFeature {
                 onlineSale,
                 sellers,
                 copier,
+                rescheduler,
                 resale,
                 context.time())
             .routes());

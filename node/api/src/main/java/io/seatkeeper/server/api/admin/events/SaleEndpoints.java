@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleSchedule;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
@@ -22,6 +23,9 @@ import io.seatkeeper.server.api.inventory.salesrules.SaleBodies.Sale;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.inventory.salesrules.SaleWarnings;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventTimeRules;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -40,8 +44,14 @@ public final class SaleEndpoints {
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
   private final SaleBodies bodies;
+  private final EventDetailsStore eventDetails;
 
-  public SaleEndpoints(EventDirectory events, CommandDispatcher dispatcher, SaleBodies bodies) {
+  public SaleEndpoints(
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      SaleBodies bodies,
+      EventDetailsStore eventDetails) {
+    this.eventDetails = eventDetails;
     this.events = events;
     this.dispatcher = dispatcher;
     this.bodies = bodies;
@@ -72,9 +82,15 @@ public final class SaleEndpoints {
     SaleRequests.Schedule body = exchange.body(SaleRequests.Schedule.class);
     return submitChange(
         exchange,
-        (metadata, before) ->
-            new ScheduleSale(
-                metadata.number(), SaleScheduleBuilder.build(body, before.schedule())));
+        (metadata, before) -> {
+          SaleSchedule schedule = SaleScheduleBuilder.build(body, before.schedule());
+          EventTimeRules.requireSaleOpensBeforeItEnds(
+              before.withSchedule(schedule).opensAtWallMillis(),
+              ShowTimeParser.of(eventDetails.get(metadata.workspace(), metadata.key()).record())
+                  .saleEnds(),
+              "/onSaleAt");
+          return new ScheduleSale(metadata.number(), schedule);
+        });
   }
 
   private ApiResponse setState(Exchange exchange) throws InterruptedException {

@@ -45,6 +45,7 @@ import io.seatkeeper.server.api.shop.receipts.ReceiptNumbers;
 import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts;
+import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp;
 import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
@@ -106,6 +107,7 @@ public final class StoredData {
               PaymentMethods.KIND,
               EventReminders.OVERRIDES,
               EventMessages.MESSAGES,
+              PendingFollowUp.KIND,
               SeatsioConfigStore.KIND,
               SeatsioEvents.KIND,
               ScannerKeys.SERIES,

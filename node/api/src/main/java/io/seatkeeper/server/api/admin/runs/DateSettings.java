@@ -73,7 +73,8 @@ record DateSettings(
         from.apply(RunSetting.ACCESS).access(),
         from.apply(RunSetting.POSTER).picture(),
         from.apply(RunSetting.LISTING).listed(),
-        from.apply(RunSetting.TIMES).saleEndsAt());
+        from.apply(RunSetting.TIMES).saleEndsAt(),
+        null);
   }
 
   /** A value to compare, without differences in spelling such as offsets or omitted defaults. */

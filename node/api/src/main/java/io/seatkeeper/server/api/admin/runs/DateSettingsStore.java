@@ -10,11 +10,13 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.prices.PriceEndpoints;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Rescheduling;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.checkout.CheckoutEndpoints;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Ways;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
+import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Instant;
 import java.util.Objects;
@@ -24,6 +26,7 @@ import java.util.Set;
 final class DateSettingsStore {
   private final CommandDispatcher dispatcher;
   private final DocumentStore<Show> details;
+  private final EventRescheduler rescheduler;
   private final DocumentStore<CheckoutSettings> checkoutSettings;
   private final DocumentStore<Ways> paymentMethods;
   private final PromoCodeStore codes;
@@ -35,6 +38,7 @@ final class DateSettingsStore {
   DateSettingsStore(
       CommandDispatcher dispatcher,
       DocumentStore<Show> details,
+      EventRescheduler rescheduler,
       DocumentStore<CheckoutSettings> checkoutSettings,
       DocumentStore<Ways> paymentMethods,
       PromoCodeStore codes,
@@ -44,6 +48,7 @@ final class DateSettingsStore {
       TimeSource time) {
     this.dispatcher = dispatcher;
     this.details = details;
+    this.rescheduler = rescheduler;
     this.checkoutSettings = checkoutSettings;
     this.paymentMethods = paymentMethods;
     this.codes = codes;
@@ -71,7 +76,11 @@ final class DateSettingsStore {
    * @param changed receives each setting once it is stored
    */
   void apply(
-      DateSettings source, EventMetadata event, Set<RunSetting> settings, Set<RunSetting> changed)
+      DateSettings source,
+      EventMetadata event,
+      Set<RunSetting> settings,
+      Rescheduling options,
+      Set<RunSetting> changed)
       throws InterruptedException {
     DateSettings current = read(event);
     DateSettings wanted = source.adaptedTo(current);
@@ -86,27 +95,30 @@ final class DateSettingsStore {
       var _ = checkout.validateSettings(event, wanted.checkout());
     }
     if (differing.contains(RunSetting.TIMES)) {
-      validateTimes(current.show(), wanted.show());
+      requireSalesEndInFuture(current.show(), wanted.show());
+      Show merged = DateSettings.merge(current.show(), wanted.show(), Set.of(RunSetting.TIMES));
+      var _ = rescheduler.validate(event, current.show(), merged, options);
     }
     for (RunSetting setting : differing) {
-      write(event, wanted, setting);
+      write(event, wanted, setting, options);
       changed.add(setting);
     }
   }
 
-  private void validateTimes(Show current, Show wanted) {
+  private void requireSalesEndInFuture(Show current, Show wanted) {
     Instant saleEnds = ShowTimeParser.of(wanted).saleEnds();
     if (saleEnds != null
         && saleEnds.isBefore(time.instant())
         && !saleEnds.equals(ShowTimeParser.of(current).saleEnds())) {
       throw Problems.invalidValue(
           "/settings",
-          "The end of sales would be in the past, which closes this date's sale permanently. Change"
-              + " its times separately.");
+          "The end of sales would be in the past, which closes this date's sale. Change its times"
+              + " separately.");
     }
   }
 
-  private void write(EventMetadata event, DateSettings wanted, RunSetting setting)
+  private void write(
+      EventMetadata event, DateSettings wanted, RunSetting setting, Rescheduling options)
       throws InterruptedException {
     String workspace = event.workspace();
     switch (setting) {
@@ -122,15 +134,8 @@ final class DateSettingsStore {
                   Request.unkeyed(
                       new UpdateEvent(found.number(), wanted.name(), SettingsChange.NONE)));
       case SUBTITLE, DESCRIPTION, POSTER, VENUE, TIMES, ORGANISER, AGE_LIMIT, ACCESS, LISTING ->
-          details.update(
-              workspace,
-              event.key(),
-              stored -> {
-                Show merged = DateSettings.merge(stored, wanted.show(), Set.of(setting));
-                // Somebody may have moved the start meanwhile.
-                var _ = ShowTimeParser.of(merged);
-                return merged;
-              });
+          rescheduler.change(
+              event, stored -> DateSettings.merge(stored, wanted.show(), Set.of(setting)), options);
     }
   }
 }

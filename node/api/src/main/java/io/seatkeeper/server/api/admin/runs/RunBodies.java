@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.runs;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -130,6 +131,16 @@ public final class RunBodies {
           List<String> settings,
       @ApiDoc(
               value = "The dates to change; defaults to all others.",
+              itemDescription = "An event's key.")
+          @FieldLimits(min = 1)
+          @Nullable List<String> dates,
+      @ApiDoc(EventDetailsBodies.NOTIFY_BUYERS) @Nullable Boolean notifyBuyers) {}
+
+  @Json
+  @ApiDoc
+  public record RunOpening(
+      @ApiDoc(
+              value = "The dates to put on sale; defaults to all.",
               itemDescription = "An event's key.")
           @FieldLimits(min = 1)
           @Nullable List<String> dates) {}

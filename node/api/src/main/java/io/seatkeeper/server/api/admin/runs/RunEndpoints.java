@@ -5,19 +5,24 @@ import static io.seatkeeper.core.command.KeyRole.READER;
 import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.engine.Limits;
-import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.replication.Shard;
+import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.admin.runs.RunBodies.DateOutcome;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunChange;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunChangeResult;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunDate;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunDates;
+import io.seatkeeper.server.api.admin.runs.RunBodies.RunOpening;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Rescheduling;
+import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -34,19 +39,32 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Endpoints that compare an event with the other dates of its run, and apply its settings to them.
- */
+/** Endpoints that compare an event with the other dates of its run, and change them together. */
 final class RunEndpoints {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   private final ShardRouter shards;
   private final EventDirectory events;
+  private final CommandDispatcher dispatcher;
+  private final RunSchedule runs;
   private final RunDateReader dates;
   private final DateSettingsStore store;
 
+  /** Changes one date, and returns whether anything differed. */
+  @FunctionalInterface
+  private interface DateChange {
+    boolean apply(EventMetadata date, Set<RunSetting> changed) throws InterruptedException;
+  }
+
   RunEndpoints(
-      ShardRouter shards, EventDirectory events, RunDateReader dates, DateSettingsStore store) {
+      ShardRouter shards,
+      EventDirectory events,
+      CommandDispatcher dispatcher,
+      RunSchedule runs,
+      RunDateReader dates,
+      DateSettingsStore store) {
+    this.dispatcher = dispatcher;
+    this.runs = runs;
     this.shards = shards;
     this.events = events;
     this.dates = dates;
@@ -62,7 +80,11 @@ final class RunEndpoints {
         Route.post("/v1/events/{event}/run/changes", EVENT, SECRET)
             .accepting(RunChange.class)
             .returning(200, RunChangeResult.class)
-            .handle(this::change));
+            .handle(this::change),
+        Route.post("/v1/events/{event}/run/opening", EVENT, SECRET)
+            .accepting(RunOpening.class)
+            .returning(200, RunChangeResult.class)
+            .handle(this::open));
   }
 
   private ApiResponse read(Exchange exchange) {
@@ -71,29 +93,12 @@ final class RunEndpoints {
     List<RunDate> compared =
         dates.read(
             event.workspace(),
-            keysOfRun(event),
+            runs.keysOfRun(event.workspace(), event.key()),
             date -> {
               DateSettings own = store.read(date);
               return RunSetting.apiNames(source.adaptedTo(own).differencesFrom(own));
             });
     return ApiResponse.json(200, new RunDates(RunKeys.of(event.key()), compared));
-  }
-
-  /** Not from the read model: the box office asks before each save, also while that is rebuilt. */
-  private Set<String> keysOfRun(EventMetadata event) {
-    String run = RunKeys.of(event.key());
-    Set<String> keys = new TreeSet<>();
-    for (Shard shard : shards.eventShards()) {
-      List<String> candidates =
-          shard.read(
-              view ->
-                  view.indexes().eventsWithPrefix(run).stream()
-                      .filter(other -> other.workspace().equals(event.workspace()))
-                      .map(EventView::key)
-                      .toList());
-      candidates.stream().filter(key -> RunKeys.of(key).equals(run)).forEach(keys::add);
-    }
-    return keys;
   }
 
   private ApiResponse change(Exchange exchange) throws InterruptedException {
@@ -104,9 +109,43 @@ final class RunEndpoints {
     DateSettings source = store.read(event);
     Set<RunSetting> settings =
         body.settings().stream().map(RunSetting::parse).collect(Collectors.toSet());
+    Rescheduling options = new Rescheduling(null, body.notifyBuyers(), null);
+    Set<String> keys = targets(event, body.dates());
+    if (body.dates() == null) {
+      keys.remove(event.key());
+    }
+    return changeDates(
+        event,
+        keys,
+        (date, changed) -> {
+          store.apply(source, date, settings, options, changed);
+          return !changed.isEmpty();
+        });
+  }
+
+  /** Opens only drafts: any other state is somebody's decision. */
+  private ApiResponse open(Exchange exchange) throws InterruptedException {
+    RunOpening body = exchange.body(RunOpening.class);
+    EventMetadata event = events.find(exchange);
+    return changeDates(
+        event,
+        targets(event, body.dates()),
+        (date, _) -> {
+          boolean isDraft = date.read((_, seen) -> seen.sale().equals(EventSale.DRAFT));
+          if (isDraft) {
+            dispatcher.submit(
+                date,
+                found -> Request.unkeyed(new SetSaleState(found.number(), SaleState.ON_SALE)));
+          }
+          return isDraft;
+        });
+  }
+
+  private ApiResponse changeDates(EventMetadata event, Set<String> keys, DateChange change)
+      throws InterruptedException {
     List<DateOutcome> outcomes = new ArrayList<>();
-    for (String key : targets(event, body.dates())) {
-      outcomes.add(changeDate(WorkspaceScope.of(event), key, source, settings));
+    for (String key : keys) {
+      outcomes.add(changeDate(WorkspaceScope.of(event), key, change));
     }
     return ApiResponse.json(200, new RunChangeResult(outcomes));
   }
@@ -114,9 +153,7 @@ final class RunEndpoints {
   /** A named date need not exist: one that was just deleted must not hold up the others. */
   private Set<String> targets(EventMetadata event, @Nullable List<String> named) {
     if (named == null) {
-      Set<String> others = keysOfRun(event);
-      others.remove(event.key());
-      return others;
+      return runs.keysOfRun(event.workspace(), event.key());
     }
     for (int at = 0; at < named.size(); at++) {
       String key = named.get(at);
@@ -132,8 +169,7 @@ final class RunEndpoints {
     return new TreeSet<>(named);
   }
 
-  private DateOutcome changeDate(
-      WorkspaceScope scope, String key, DateSettings source, Set<RunSetting> settings)
+  private DateOutcome changeDate(WorkspaceScope scope, String key, DateChange change)
       throws InterruptedException {
     Set<RunSetting> changed = EnumSet.noneOf(RunSetting.class);
     try {
@@ -141,8 +177,7 @@ final class RunEndpoints {
       String outcome = dates.lockOf(date);
       if (outcome == null) {
         CommandDispatcher.catchUp(List.of(date.shard()), CATCH_UP);
-        store.apply(source, date, settings, changed);
-        outcome = changed.isEmpty() ? "unchanged" : "changed";
+        outcome = change.apply(date, changed) ? "changed" : "unchanged";
       }
       return new DateOutcome(key, outcome, RunSetting.apiNames(changed), null, null, null);
     } catch (ProblemException e) {

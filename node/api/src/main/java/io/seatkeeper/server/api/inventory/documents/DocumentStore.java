@@ -90,7 +90,8 @@ public final class DocumentStore<T> {
    */
   public record Versioned<T>(
       String workspace, String name, long revision, long storedWallMillis, T record) {
-    static <T> Versioned<T> of(EventMetadata event, long revision, long nowMillis, T record) {
+    public static <T> Versioned<T> of(
+        EventMetadata event, long revision, long nowMillis, T record) {
       return new Versioned<>(event.workspace(), event.key(), revision, nowMillis, record);
     }
   }
@@ -234,12 +235,18 @@ public final class DocumentStore<T> {
   /** An updated record with the shard's reply. */
   public record UpdateResult<T>(T record, Reply reply) {}
 
+  /** Derives a record from the stored one. It is called again after a concurrent change. */
+  @FunctionalInterface
+  public interface Edit<T> {
+    T apply(T stored) throws InterruptedException;
+  }
+
   /**
    * Reads, modifies and writes a record, retrying on concurrent changes.
    *
    * @throws ProblemException if the write is rejected
    */
-  public UpdateResult<T> update(String workspace, String name, UnaryOperator<T> change)
+  public UpdateResult<T> update(String workspace, String name, Edit<T> change)
       throws InterruptedException {
     for (int attempt = 1; ; attempt++) {
       Versioned<T> stored = get(workspace, name);
@@ -280,12 +287,19 @@ public final class DocumentStore<T> {
   /** Removes a record, if there is one. */
   public void delete(String workspace, String name) throws InterruptedException {
     if (get(workspace, name).revision != 0) {
-      cache.remove(workspace + "/" + kind.prefix() + name);
-      dispatcher.submit(
-          catalogue,
-          Request.unkeyed(
-              new RemovePaper(workspace, kind.prefix() + name, PaperCommand.ANY_REVISION)));
+      delete(workspace, name, PaperCommand.ANY_REVISION);
     }
+  }
+
+  /**
+   * Removes one revision of a record.
+   *
+   * @throws ProblemException if it was changed meanwhile
+   */
+  public void delete(String workspace, String name, long revision) throws InterruptedException {
+    cache.remove(workspace + "/" + kind.prefix() + name);
+    dispatcher.submit(
+        catalogue, Request.unkeyed(new RemovePaper(workspace, kind.prefix() + name, revision)));
   }
 
   public DocumentKind<T> kind() {

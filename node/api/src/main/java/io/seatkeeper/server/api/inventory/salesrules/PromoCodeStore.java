@@ -121,6 +121,6 @@ public final class PromoCodeStore {
    */
   public Reply update(String workspace, String event, UnaryOperator<EventPromoCodes> change)
       throws InterruptedException {
-    return documents.update(workspace, event, change).reply();
+    return documents.update(workspace, event, change::apply).reply();
   }
 }

@@ -15,6 +15,11 @@ public final class EventDetailsBodies {
   public static final int MAX_LINE = 200;
   public static final int MAX_NOTES = 1000;
   public static final int MAX_URL = 500;
+  public static final String NOTIFY_BUYERS =
+      "Whether buyers, ticket holders and waiting fans are emailed about a new start, door time or"
+          + " venue. Defaults to true.";
+  static final String ALLOW_SAME_TIME =
+      "Whether a date may start at the same time as another of its run, as in a second hall.";
 
   private EventDetailsBodies() {}
 
@@ -45,11 +50,19 @@ public final class EventDetailsBodies {
       @ApiDoc("A picture name returned by POST /v1/pictures.") @FieldLimits(max = 80)
           @Nullable String picture,
       @ApiDoc("Whether the event is listed on the home page (/).") @Nullable Boolean listed,
-      @ApiDoc("When the sale ends automatically.") @FieldLimits(min = 1, max = MAX_TIME)
-          @Nullable String saleEndsAt) {
+      @ApiDoc("When the sale closes. It reopens if you move this to the future.")
+          @FieldLimits(min = 1, max = MAX_TIME)
+          @Nullable String saleEndsAt,
+      @Nullable Rescheduling rescheduling) {
     public static final Show NONE =
         new Show(
-            null, null, null, null, null, null, null, null, null, null, null, null, null, null);
+            null, null, null, null, null, null, null, null, null, null, null, null, null, null,
+            null);
+
+    /** The details to store, without the options of their request. */
+    public Show withoutRescheduling() {
+      return withTimes(startsAt, endsAt, doorsAt, timeZone, saleEndsAt);
+    }
 
     Show withZone(String zone) {
       return withTimes(startsAt, endsAt, doorsAt, zone, saleEndsAt);
@@ -63,7 +76,29 @@ public final class EventDetailsBodies {
         @Nullable String saleEnds) {
       return new Show(
           subtitle, starts, ends, doors, zone, place, text, organiser, website, ageLimit, access,
-          picture, listed, saleEnds);
+          picture, listed, saleEnds, null);
+    }
+  }
+
+  /** The organiser's choices for one change of an event's details. */
+  @Json
+  @ApiDoc("Only in requests: what follows a change of the start, the door time or the venue.")
+  public record Rescheduling(
+      @ApiDoc(
+              value =
+                  "What does not move with a new start. By default, tiers, payment deadlines and"
+                      + " all times that you send unchanged do.",
+              itemDescription = "A time.")
+          @FieldLimits(
+              max = 20,
+              allowed = {"doors", "end", "sales-end", "tiers", "payment-deadlines"})
+          @Nullable List<String> keep,
+      @ApiDoc(NOTIFY_BUYERS) @Nullable Boolean notifyBuyers,
+      @ApiDoc(ALLOW_SAME_TIME) @Nullable Boolean allowSameTime) {
+    public static final Rescheduling DEFAULT = new Rescheduling(null, null, null);
+
+    public boolean keeps(String time) {
+      return keep != null && keep.contains(time);
     }
   }
 
@@ -105,7 +140,8 @@ public final class EventDetailsBodies {
       @ApiDoc(
               "Whether the copies join the event's placement group, so that buyers can be moved"
                   + " between dates. One shard then sells them all.")
-          @Nullable Boolean sameGroup) {}
+          @Nullable Boolean sameGroup,
+      @ApiDoc(ALLOW_SAME_TIME) @Nullable Boolean allowSameTime) {}
 
   /** A date of a show. */
   @Json
@@ -130,7 +166,9 @@ public final class EventDetailsBodies {
   @Json
   @ResponseSchema
   public record Copied(
-      @ApiDoc("The new events, in the order of the dates.") List<CopiedEvent> items) {}
+      @ApiDoc("The new events, in the order of the dates.") List<CopiedEvent> items,
+      @ApiDoc("The events that the run already had at requested times; absent for none.")
+          @Nullable List<CopiedEvent> existing) {}
 
   /** An event created for an additional date. */
   @Json

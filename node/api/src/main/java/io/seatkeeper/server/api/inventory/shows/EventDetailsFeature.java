@@ -10,6 +10,7 @@ import io.seatkeeper.server.lifecycle.DataKinds;
 public final class EventDetailsFeature extends ApiFeature {
   private final EventDetailsStore eventDetails;
   private final EventCancellationStore cancellations;
+  private final RunSchedule runs;
   private final PictureStore pictures;
   private final OrganiserProfileStore profiles;
   private final EventListingCache listings;
@@ -20,6 +21,7 @@ public final class EventDetailsFeature extends ApiFeature {
     eventDetails = new EventDetailsStore(context.stores().of(EventDetailsStore.KIND));
     EventSchedule eventSchedule = new EventSchedule(eventDetails.documents());
     cancellations = new EventCancellationStore(context.stores());
+    runs = new RunSchedule(context.shards(), eventDetails, cancellations);
     pictures = new PictureStore(context.catalogue(), context.dispatcher(), context.time());
     profiles = new OrganiserProfileStore(context.stores(), pictures);
     listings =
@@ -64,6 +66,10 @@ public final class EventDetailsFeature extends ApiFeature {
 
   public EventCancellationStore cancellations() {
     return cancellations;
+  }
+
+  public RunSchedule runs() {
+    return runs;
   }
 
   public PictureStore pictures() {

@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.ticketing.run.EventSpan;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,16 +26,7 @@ public record ShowTimeParser(
    * @throws io.seatkeeper.server.problem.ProblemException if they are invalid or out of order
    */
   public static ShowTimeParser of(EventDetailsBodies.Show show) {
-    ShowTimeParser parser =
-        new ShowTimeParser(
-            parseInstant(show.startsAt(), "/startsAt"),
-            parseInstant(show.endsAt(), "/endsAt"),
-            parseInstant(show.doorsAt(), "/doorsAt"),
-            parseInstant(show.saleEndsAt(), "/saleEndsAt"),
-            ZoneId.of(
-                SaleScheduleBuilder.parseTimeZone(show.timeZone()).isEmpty()
-                    ? SaleBodies.UTC
-                    : String.valueOf(show.timeZone())));
+    ShowTimeParser parser = inAnyOrder(show);
     if (parser.starts != null && parser.ends != null && parser.ends.isBefore(parser.starts)) {
       throw Problems.invalidValue("/endsAt", "The event must not end before it starts.");
     }
@@ -42,6 +34,27 @@ public record ShowTimeParser(
       throw Problems.invalidValue("/doorsAt", "The doors must not open after the event starts.");
     }
     return parser;
+  }
+
+  /** For a request whose other times have yet to follow its start. */
+  public static ShowTimeParser inAnyOrder(EventDetailsBodies.Show show) {
+    return new ShowTimeParser(
+        parseInstant(show.startsAt(), "/startsAt"),
+        parseInstant(show.endsAt(), "/endsAt"),
+        parseInstant(show.doorsAt(), "/doorsAt"),
+        parseInstant(show.saleEndsAt(), "/saleEndsAt"),
+        ZoneId.of(
+            SaleScheduleBuilder.parseTimeZone(show.timeZone()).isEmpty()
+                ? SaleBodies.UTC
+                : String.valueOf(show.timeZone())));
+  }
+
+  public boolean lastsSeveralDays() {
+    return EventSpan.lastsSeveralDays(starts, ends, zone);
+  }
+
+  public ShowTimeParser inZone(ZoneId other) {
+    return new ShowTimeParser(starts, ends, doors, saleEnds, other);
   }
 
   private static @Nullable Instant parseInstant(@Nullable String time, String place) {
@@ -80,7 +93,8 @@ public record ShowTimeParser(
         tier.after());
   }
 
-  private long shiftMillis(long wallMillis, Instant to) {
+  /** Shifts a time in epoch milliseconds, of which 0 stands for none. */
+  public long shiftMillis(long wallMillis, Instant to) {
     String moved = wallMillis == 0 ? null : shiftTime(Instant.ofEpochMilli(wallMillis), to);
     return moved == null ? wallMillis : Instant.parse(moved).toEpochMilli();
   }

@@ -44,6 +44,6 @@ public final class QueueSupplementalSettingsStore {
   DocumentStore.UpdateResult<QueueSupplementalSettings> update(
       EventMetadata metadata, UnaryOperator<QueueSupplementalSettings> change)
       throws InterruptedException {
-    return documents.update(metadata.workspace(), metadata.key(), change);
+    return documents.update(metadata.workspace(), metadata.key(), change::apply);
   }
 }

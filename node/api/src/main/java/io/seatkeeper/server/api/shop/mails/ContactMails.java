@@ -16,6 +16,7 @@ import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -84,15 +85,15 @@ public final class ContactMails {
     audiences.add(audience);
   }
 
-  /** The holders whose addresses are not among those of some buyers. */
+  /** One holder for each address that is not among those of some buyers. */
   public List<Holder> nonBuyerHolders(EventMetadata event, String kind, Stream<Buyer> buyers) {
     Set<String> told =
         buyers
             .map(buyer -> PersonalDataStore.normaliseAddress(buyer.mail()))
-            .collect(Collectors.toSet());
+            .collect(Collectors.toCollection(HashSet::new));
     return audiences.stream()
         .flatMap(audience -> audience.ticketHolders(event, kind).stream())
-        .filter(holder -> !told.contains(holder.address))
+        .filter(holder -> told.add(holder.address))
         .toList();
   }
 

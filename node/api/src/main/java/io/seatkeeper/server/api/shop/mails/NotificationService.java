@@ -258,6 +258,11 @@ public final class NotificationService {
     return told.size() + holders.size();
   }
 
+  /** Emails an edition of an event's details to everybody whom it concerns, once. */
+  public void announceChange(EventMetadata event, long edition) throws InterruptedException {
+    var _ = queueForEvent(event, CHANGED, edition, _ -> true);
+  }
+
   /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
   boolean mayNeedReminder(
       EventMetadata event, OrderView order, long number, Predicate<Buyer> wanted) {

@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -140,9 +141,7 @@ final class TicketEmails {
     TicketShow show = details.show();
     ZoneId zone = ZoneId.of(show.timeZone());
     List<String> lines = new ArrayList<>(List.of(details.name()));
-    if (show.startsAt() != null) {
-      lines.add(words.formatStart(OffsetDateTime.parse(show.startsAt()).toInstant(), zone));
-    }
+    Optional.ofNullable(words.formatTimes(show)).ifPresent(lines::add);
     if (show.doorsAt() != null) {
       lines.add(words.doorsOpenAt(OffsetDateTime.parse(show.doorsAt()).toInstant(), zone));
     }
@@ -176,12 +175,7 @@ final class TicketEmails {
     List<String> heading = new ArrayList<>();
     if (withEvent) {
       heading.add(ticket.eventName());
-      String start = ticket.show().startsAt();
-      if (start != null) {
-        heading.add(
-            texts.formatStart(
-                OffsetDateTime.parse(start).toInstant(), ZoneId.of(ticket.show().timeZone())));
-      }
+      Optional.ofNullable(texts.formatTimes(ticket.show())).ifPresent(heading::add);
     }
     heading.add(formatTicket(ticket, words));
     body.qrCode(

@@ -148,6 +148,15 @@ public final class OrderOperations {
             new ExtendReservation(event, reference, payment.originalDeadlineMillis(), untilMillis));
   }
 
+  /** Moves a reservation's current payment deadline, in either direction. */
+  public Reply moveDeadline(LoadedOrder order, long currentMillis, long untilMillis)
+      throws InterruptedException {
+    return submitStep(
+        order,
+        null,
+        (event, reference) -> new ExtendReservation(event, reference, currentMillis, untilMillis));
+  }
+
   /** Ends an order; money that was taken becomes due. */
   public Reply cancel(LoadedOrder order, @Nullable RequestKey key) throws InterruptedException {
     return submitStep(order, key, CancelOrder::new);

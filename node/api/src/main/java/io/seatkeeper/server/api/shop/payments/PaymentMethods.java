@@ -201,7 +201,7 @@ public final class PaymentMethods {
   }
 
   /** Returns null if the order cannot be paid by this method. */
-  @Nullable Instant paymentDeadline(EventMetadata metadata, Way way, Instant ordered) {
+  public @Nullable Instant paymentDeadline(EventMetadata metadata, Way way, Instant ordered) {
     Ways ways = settingsOf(metadata);
     ShowTimeParser parser = eventTimes(metadata);
     Instant starts = parser.starts();
@@ -225,9 +225,19 @@ public final class PaymentMethods {
     if (until == null || starts == null) {
       return until;
     }
-    int hours = counter.hoursBefore() == null ? 0 : counter.hoursBefore();
-    Instant before = starts.minus(Duration.ofHours(hours));
+    Instant before = latestDeadline(counter, starts);
     return until.isAfter(before) ? before : until;
+  }
+
+  /** The last moment at which a reservation can be paid, if its event starts at a time. */
+  public Instant latestDeadline(EventMetadata event, Way way, Instant starts) {
+    Counter counter = way == Way.COUNTER ? settingsOf(event).counter() : null;
+    return counter == null ? starts : latestDeadline(counter, starts);
+  }
+
+  private static Instant latestDeadline(Counter counter, Instant starts) {
+    return starts.minus(
+        Duration.ofHours(counter.hoursBefore() == null ? 0 : counter.hoursBefore()));
   }
 
   private static Instant endOfDayAfter(int days, ZoneId zone, Instant ordered) {

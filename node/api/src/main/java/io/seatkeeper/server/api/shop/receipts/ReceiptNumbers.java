@@ -160,7 +160,7 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
   private static Series updateSeries(
       DocumentStore<Series> store, String workspace, String name, UnaryOperator<Series> change) {
     try {
-      return store.update(workspace, name, change).record();
+      return store.update(workspace, name, change::apply).record();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while storing a receipt series", e);

@@ -16,7 +16,6 @@ import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
-import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -193,30 +192,10 @@ final class OfferNotifications {
       StoredContact stored,
       String kind,
       long notified) {
-    Contact contact = stored.contact();
-    QueuedEmail email =
-        new QueuedEmail(
-            event.key(),
-            WaitingContacts.formatId(entry.id()),
-            kind,
-            entry.sequence(),
-            time.millis(),
-            false);
+    Contact next = stored.contact().withNotified(notified);
     return !mailServer.isEnabled()
         ? List.of()
-        : List.of(
-            WaitingContacts.storeChange(
-                event,
-                entry.id(),
-                stored.revision(),
-                stored.endsWallMillis(),
-                new Contact(
-                    contact.mail(),
-                    contact.event(),
-                    contact.request(),
-                    contact.confirmed(),
-                    notified)),
-            MailOutbox.enqueueChange(
-                event.workspace(), event.group(), email, stored.endsWallMillis()));
+        : WaitingContacts.emailChanges(
+            event, entry.id(), stored, next, kind, entry.sequence(), time.millis());
   }
 }

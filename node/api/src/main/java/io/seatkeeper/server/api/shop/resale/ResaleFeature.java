@@ -111,6 +111,7 @@ public final class ResaleFeature extends ApiFeature {
         new RecipientEmails(
             new TicketRecipientStore(context.personalData()), transfers, messages, texts));
     contactMails.addAudience(recipients);
+    contactMails.addAudience(new WaitingFans(lists, contacts, context.time()));
     addRoutes(
         new ResaleSettingsEndpoints(
                 context.catalogue(), context.mail(), context.events(), resalePolicy, lists)

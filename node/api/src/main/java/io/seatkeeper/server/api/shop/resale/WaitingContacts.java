@@ -9,7 +9,9 @@ import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.RecordGroup;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -37,10 +39,24 @@ public final class WaitingContacts {
    * @param confirmed whether that request was confirmed
    * @param notified the token of the offer that the fan was told of, {@link
    *     OfferNotifications#CANCELLATION}, or 0
+   * @param notifiedEdition the last edition of the event's details that was announced to the fan
    */
   @io.avaje.jsonb.Json
   public record Contact(
-      String mail, String event, NewEntry request, boolean confirmed, long notified) {
+      String mail,
+      String event,
+      NewEntry request,
+      boolean confirmed,
+      long notified,
+      @Nullable Long notifiedEdition) {
+    Contact withNotified(long token) {
+      return new Contact(mail, event, request, confirmed, token, notifiedEdition);
+    }
+
+    Contact withNotifiedEdition(long edition) {
+      return new Contact(mail, event, request, confirmed, notified, edition);
+    }
+
     String language() {
       return Objects.requireNonNullElse(request.language(), "en");
     }
@@ -67,6 +83,22 @@ public final class WaitingContacts {
   static PersonalDataChange storeChange(
       EventMetadata event, long entry, long revision, long endsWallMillis, Contact contact) {
     return KIND.put(event.workspace(), recordKey(event, entry), revision, endsWallMillis, contact);
+  }
+
+  /** Returns the changes that queue an email to a fan, and note that in the contact. */
+  static List<PersonalDataChange> emailChanges(
+      EventMetadata event,
+      long entry,
+      StoredContact stored,
+      Contact next,
+      String kind,
+      long number,
+      long nowMillis) {
+    QueuedEmail email =
+        new QueuedEmail(event.key(), formatId(entry), kind, number, nowMillis, false);
+    return List.of(
+        storeChange(event, entry, stored.revision, stored.endsWallMillis, next),
+        MailOutbox.enqueueChange(event.workspace(), event.group(), email, stored.endsWallMillis));
   }
 
   void erase(EventMetadata event, long entry) throws InterruptedException {

@@ -55,6 +55,15 @@ record WaitingListEmails(
           MailAddress.mailbox(stored.contact().mail()));
     }
     WaitingListEntry entry = service.findEntry(event, id);
+    if (mail.mail().kind().equals(WaitingListService.CHANGED_MAIL)) {
+      body.paragraph(resale.waitingChanged())
+          .panel(ContactMails.formatEvent(details, words))
+          .link(resale.waitingTitle(), link);
+      return entry == null || !entry.status().isActive() || details.cancellation() != null
+          ? null
+          : new Draft(
+              stored.contact().mail(), words, words.changedSubject(details.name()), body, null);
+    }
     EntryOffer offer = entry == null ? null : service.describeOffer(event, entry, false);
     OfferPrice price = offer == null ? null : offer.price();
     if (mail.mail().kind().equals(WaitingListService.ENDED_MAIL) && entry != null) {

@@ -169,7 +169,8 @@ final class WaitingListEndpoints {
       throw Problem.of(Rejection.WAITING_LIST_CLOSED, event.key()).toException();
     }
     Contact wanted =
-        new Contact(MailAddress.parseRequired(body.mail(), "/mail"), event.key(), body, false, 0);
+        new Contact(
+            MailAddress.parseRequired(body.mail(), "/mail"), event.key(), body, false, 0, null);
     int max = service.maxQuantity(event);
     if (body.quantity() > max) {
       throw Problem.of(Rejection.PURCHASE_LIMIT_EXCEEDED, Integer.toString(max))

@@ -74,6 +74,7 @@ final class WaitingListService {
   static final String MAIL = ContactMails.KIND + "waiting";
   static final String CONFIRMATION_MAIL = MAIL + ContactMails.REQUESTED;
   static final String OFFER_MAIL = MAIL + "-offer";
+  static final String CHANGED_MAIL = MAIL + "-changed";
 
   static final String ENDED_MAIL = MAIL + "-ended";
 
@@ -292,7 +293,7 @@ final class WaitingListService {
     }
     applySettings(event);
     long ends = retention.endWallMillis(event.workspace(), event.key(), true);
-    Contact confirmed = new Contact(wanted.mail(), event.key(), wanted.request(), true, 0);
+    Contact confirmed = new Contact(wanted.mail(), event.key(), wanted.request(), true, 0, null);
     personalData.apply(
         List.of(
             WaitingContacts.storeChange(

@@ -219,7 +219,7 @@ final class ScannerRevocations {
       DocumentStore<T> store, String workspace, String name, UnaryOperator<T> change)
       throws InterruptedException {
     try {
-      store.update(workspace, name, change);
+      store.update(workspace, name, change::apply);
     } catch (ProblemException _) {
       // The doors must open while the catalogue is full or has no leader.
     }

@@ -9,6 +9,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Place;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.charts.SeatLabelRowSplitter;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
@@ -87,6 +88,7 @@ record TicketEventDetails(
     return new TicketShow(
         orEmpty(details.subtitle()),
         details.startsAt(),
+        ShowTimeParser.of(details).lastsSeveralDays() ? details.endsAt() : null,
         details.doorsAt(),
         zone.isEmpty() ? timeZone : zone,
         place == null ? venue.name() : place.name(),

@@ -1,0 +1,56 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.core.waitinglist.WaitingListEntry;
+import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.shop.mails.ContactMails;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
+import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The fans on an event's waiting list, who are notified of its changes like buyers. */
+record WaitingFans(WaitingListService lists, WaitingContacts contacts, TimeSource time)
+    implements ContactMails.Audience {
+
+  @Override
+  public List<ContactMails.Holder> ticketHolders(EventMetadata event, String kind) {
+    List<ContactMails.Holder> fans = new ArrayList<>();
+    if (kind.equals(NotificationService.CHANGED)) {
+      for (long id : contacts.matchingIds(event, WaitingContacts.Contact::confirmed)) {
+        WaitingListEntry entry = lists.findEntry(event, id);
+        StoredContact stored = contacts.find(event, id);
+        if (entry != null && entry.status().isActive() && stored != null) {
+          fans.add(toHolder(event, id, stored));
+        }
+      }
+    }
+    return fans;
+  }
+
+  private ContactMails.Holder toHolder(EventMetadata event, long id, StoredContact stored) {
+    Long edition = stored.contact().notifiedEdition();
+    return new ContactMails.Holder(
+        PersonalDataStore.normaliseAddress(stored.contact().mail()),
+        edition == null
+            ? null
+            : new BuyerMail(NotificationService.CHANGED, edition, BuyerMail.SENT, "", ""),
+        number ->
+            WaitingContacts.emailChanges(
+                event,
+                id,
+                stored,
+                stored.contact().withNotifiedEdition(number),
+                WaitingListService.CHANGED_MAIL,
+                number,
+                time.millis()));
+  }
+
+  @Override
+  public void sendLinks(String workspace, String address, Duration pause) {
+    // A fan has no tickets, and gets a new link by joining again.
+  }
+}
