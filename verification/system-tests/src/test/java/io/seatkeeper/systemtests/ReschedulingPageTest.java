@@ -7,6 +7,7 @@ import com.microsoft.playwright.Browser;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import java.nio.file.Path;
 import java.util.regex.Pattern;

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
 import io.seatkeeper.server.text.Languages;
-import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
 import java.time.Instant;
@@ -76,19 +75,11 @@ public final class TicketTexts {
         .format(time.atZone(zone));
   }
 
-  /** An event's start, and its end too if it lasts several days. Null for one without a date. */
-  public @Nullable String formatTimes(TicketShow show) {
-    if (show.startsAt() == null) {
-      return null;
-    }
-    ZoneId zone = ZoneId.of(show.timeZone());
-    Instant starts = Instant.parse(show.startsAt());
-    if (show.endsAt() == null) {
-      return formatStart(starts, zone);
-    }
+  /** Shorter than two dates in full, which would not fit on a ticket. */
+  public String formatSpan(Instant from, Instant to, ZoneId zone) {
     DateTimeFormatter brief =
         DateTimeFormatter.ofLocalizedPattern("yMMMEdjm").withLocale(locale).withZone(zone);
-    return brief.format(starts) + " – " + brief.format(Instant.parse(show.endsAt()));
+    return brief.format(from) + " – " + brief.format(to);
   }
 
   public String doorsOpenAt(Instant time, ZoneId zone) {

@@ -4,6 +4,9 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.ticketing.page.TicketTexts;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -157,7 +160,19 @@ public final class TicketBodies {
       @ApiDoc("Empty if not set.") String town,
       @ApiDoc("The minimum age; absent for none.") @Nullable Integer ageLimit,
       @ApiDoc("The picture name of the event's poster; absent for none.")
-          @Nullable String picture) {}
+          @Nullable String picture) {
+
+    /** The start, and the end too if the event lasts several days. Null without a date. */
+    public @Nullable String formatTimes(TicketTexts texts) {
+      if (startsAt == null) {
+        return null;
+      }
+      Instant starts = Instant.parse(startsAt);
+      return endsAt == null
+          ? texts.formatStart(starts, ZoneId.of(timeZone))
+          : texts.formatSpan(starts, Instant.parse(endsAt), ZoneId.of(timeZone));
+    }
+  }
 
   @Json
   @ResponseSchema

@@ -195,7 +195,7 @@ public final class TicketPdf {
       ZoneId zone = ZoneId.of(show.timeZone());
       float y = writer.wrap(ticket.eventName(), x, top, NAME, room, 2);
       y = writer.wrap(show.subtitle(), x, y, plain, room, 1) - 4;
-      String times = texts.formatTimes(show);
+      String times = show.formatTimes(texts);
       if (times != null) {
         y = writer.wrap(times, x, y, TIME, room, 2);
       }

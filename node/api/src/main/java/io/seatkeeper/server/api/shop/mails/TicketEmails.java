@@ -141,7 +141,7 @@ final class TicketEmails {
     TicketShow show = details.show();
     ZoneId zone = ZoneId.of(show.timeZone());
     List<String> lines = new ArrayList<>(List.of(details.name()));
-    Optional.ofNullable(words.formatTimes(show)).ifPresent(lines::add);
+    Optional.ofNullable(show.formatTimes(words)).ifPresent(lines::add);
     if (show.doorsAt() != null) {
       lines.add(words.doorsOpenAt(OffsetDateTime.parse(show.doorsAt()).toInstant(), zone));
     }
@@ -175,7 +175,7 @@ final class TicketEmails {
     List<String> heading = new ArrayList<>();
     if (withEvent) {
       heading.add(ticket.eventName());
-      Optional.ofNullable(texts.formatTimes(ticket.show())).ifPresent(heading::add);
+      Optional.ofNullable(ticket.show().formatTimes(texts)).ifPresent(heading::add);
     }
     heading.add(formatTicket(ticket, words));
     body.qrCode(
