@@ -14,7 +14,7 @@ const text = textsOf('refused');
 const LOGGED_IN = 'seatkeeper:box-office';
 const TRIES = 4;
 const TRY_MILLIS = 20_000;
-const UPLOAD_MILLIS = 120_000;
+const UPLOAD_MILLIS = 3_600_000;
 const SHORT_BYTES = 1024 * 1024;
 
 /** Whether a file is a seat list, and no drawing: the node sees by itself which kind of list. */

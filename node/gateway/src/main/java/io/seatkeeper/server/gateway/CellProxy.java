@@ -194,9 +194,14 @@ public final class CellProxy implements AutoCloseable {
     HttpServerRequest request = received.request;
     HttpMethod method =
         request.method().equals(HttpMethod.HEAD) ? HttpMethod.GET : request.method();
+    TrafficClass trafficClass =
+        TrafficClass.of(request) == TrafficClass.BULK ? TrafficClass.BULK : TrafficClass.REQUESTS;
     return target
-        .client(TrafficClass.REQUESTS)
-        .request(node.requestOptions(method, request.uri(), encrypted).setTimeout(TIMEOUT_MILLIS))
+        .client(trafficClass)
+        .request(
+            node.requestOptions(method, request.uri(), encrypted)
+                .setConnectTimeout(TIMEOUT_MILLIS)
+                .setIdleTimeout(trafficClass.timeoutMillis(TIMEOUT_MILLIS)))
         .compose(
             pending -> {
               pending.exceptionHandler(_ -> {});

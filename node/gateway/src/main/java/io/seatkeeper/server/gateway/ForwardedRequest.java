@@ -162,7 +162,10 @@ final class ForwardedRequest {
   }
 
   private void tryNextNode() {
-    DataNode next = tried.size() < MAX_ATTEMPTS && !hasTimedOut(beganNanos) ? chooseNode() : null;
+    DataNode next =
+        tried.size() < MAX_ATTEMPTS && !hasPassed(beganNanos, target.timeoutMillis())
+            ? chooseNode()
+            : null;
     if (clientGone) {
       end();
       return;
@@ -192,9 +195,15 @@ final class ForwardedRequest {
                     }));
   }
 
-  private boolean hasTimedOut(long sinceNanos) {
-    return EventLoopMailbox.nanos() - sinceNanos
-        >= TimeUnit.MILLISECONDS.toNanos(target.timeoutMillis());
+  private static boolean hasPassed(long sinceNanos, long millis) {
+    return EventLoopMailbox.nanos() - sinceNanos >= TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+
+  /** Only a node that passes its health checks can still be working on a long request. */
+  private long timeoutMillisOf(DataNode by) {
+    return by.isDown()
+        ? target.timeoutMillis()
+        : trafficClass.timeoutMillis(target.timeoutMillis());
   }
 
   /** A crashed machine closes no connections, so its requests would wait for their timeout. */
@@ -228,7 +237,7 @@ final class ForwardedRequest {
             .setPeriodic(
                 Math.min(CHECK_MILLIS, target.timeoutMillis()),
                 _ -> {
-                  timedOut = hasTimedOut(sentNanos);
+                  timedOut = hasPassed(sentNanos, timeoutMillisOf(to));
                   if (timedOut || canFailOver(to)) {
                     var _ = pending.reset();
                   }

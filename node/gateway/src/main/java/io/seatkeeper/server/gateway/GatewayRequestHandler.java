@@ -224,7 +224,7 @@ final class GatewayRequestHandler implements RequestListener, Upstream {
         switch (trafficClass) {
           case FEEDS -> watchers;
           case JOINS -> joining;
-          case REQUESTS, BEGINNINGS -> inProgress;
+          case REQUESTS, BEGINNINGS, BULK -> inProgress;
         };
     boolean first =
         trafficClass == TrafficClass.REQUESTS && !request.method().equals(HttpMethod.GET);

@@ -2,6 +2,7 @@ package io.seatkeeper.server.gateway;
 
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.time.Duration;
 import java.util.regex.Pattern;
 
 /**
@@ -15,6 +16,8 @@ enum TrafficClass {
   BEGINNINGS,
   /** Queue joins, which get their responses in batches, a quarter of a second later. */
   JOINS,
+  /** Imports, exports and changes of a whole run, whose duration grows with their size. */
+  BULK,
   /** Live feeds, which do not end. */
   FEEDS;
 
@@ -24,6 +27,21 @@ enum TrafficClass {
 
   private static final Pattern JOIN = Pattern.compile("/v1/events/[^/]+/line");
 
+  /** {@code deploy/haproxy/haproxy.cfg} has the same paths. */
+  private static final Pattern BULK_PATH =
+      Pattern.compile(
+          "/v1/(?:.*\\.(?:csv|xlsx|sqlite)|settlement|drawings/preview|charts/[^/]+|events/[^/]+/"
+              + "(?:guest-imports|guest-lists|code-lists/[^/]+/(?:import|codes)|settlement|report"
+              + "|copies|run/changes))");
+
+  /** How long a data node that passes its health checks may work on a bulk request. */
+  private static final long BULK_TIMEOUT_MILLIS = Duration.ofHours(1).toMillis();
+
+  /** How long a healthy data node may take to begin its response. */
+  long timeoutMillis(long usualMillis) {
+    return this == BULK ? Math.max(usualMillis, BULK_TIMEOUT_MILLIS) : usualMillis;
+  }
+
   static TrafficClass of(HttpServerRequest request) {
     String path = request.path();
     if (path == null) {
@@ -32,8 +50,12 @@ enum TrafficClass {
     if (request.method().equals(HttpMethod.POST)) {
       return BEGINNING.matcher(path).matches()
           ? BEGINNINGS
-          : JOIN.matcher(path).matches() ? JOINS : REQUESTS;
+          : JOIN.matcher(path).matches() ? JOINS : ordinary(path);
     }
-    return FEED.matcher(path).matches() ? FEEDS : REQUESTS;
+    return FEED.matcher(path).matches() ? FEEDS : ordinary(path);
+  }
+
+  private static TrafficClass ordinary(String path) {
+    return BULK_PATH.matcher(path).matches() ? BULK : REQUESTS;
   }
 }

@@ -32,14 +32,20 @@ record UpstreamClients(Vertx vertx, @Nullable PeerCertificates certificates) {
   private static final int MAX_JOINING = 4096;
 
   Map<TrafficClass, HttpClient> createPools(long timeoutMillis, int watchers) {
-    int answerSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(timeoutMillis) + 1;
-    int requestSeconds = Math.max(READ_IDLE_SECONDS, 2 * answerSeconds);
+    int requestSeconds = silentSeconds(timeoutMillis);
+    int bulkSeconds = silentSeconds(TrafficClass.BULK.timeoutMillis(timeoutMillis));
     Map<TrafficClass, HttpClient> clients = new EnumMap<>(TrafficClass.class);
     clients.put(TrafficClass.REQUESTS, createHttpClient(MAX_CONNECTIONS, requestSeconds));
     clients.put(TrafficClass.BEGINNINGS, createHttpClient(MAX_CONNECTIONS, requestSeconds));
     clients.put(TrafficClass.JOINS, createHttpClient(MAX_JOINING, requestSeconds));
+    clients.put(TrafficClass.BULK, createHttpClient(MAX_CONNECTIONS, bulkSeconds));
     clients.put(TrafficClass.FEEDS, createHttpClient(watchers, READ_IDLE_SECONDS));
     return clients;
+  }
+
+  private static int silentSeconds(long timeoutMillis) {
+    int answerSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(timeoutMillis) + 1;
+    return Math.max(READ_IDLE_SECONDS, 2 * answerSeconds);
   }
 
   HttpClient createForHealthChecks() {

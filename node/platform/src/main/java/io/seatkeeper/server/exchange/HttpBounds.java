@@ -10,7 +10,7 @@ package io.seatkeeper.server.exchange;
  * @param causalMillis how long a read waits for its causal token
  * @param watchers who may watch live maps at once; more are refused
  * @param drainMillis how long a node that stops says so, and still serves, before it refuses
- * @param idleMillis how long a connection may be silent
+ * @param idleMillis how long a connection may be silent while none of its requests is running
  * @param proxyIdleMillis the same for those of trusted proxies, which must be the first to close
  *     them
  */

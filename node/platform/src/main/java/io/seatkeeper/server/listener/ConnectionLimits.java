@@ -1,13 +1,12 @@
 package io.seatkeeper.server.listener;
 
-import io.netty.handler.timeout.IdleStateHandler;
 import io.seatkeeper.server.exchange.HttpBounds;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.impl.ConnectionBase;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The limits of a connection, by type of peer. A trusted proxy carries many people's requests over
@@ -38,13 +37,24 @@ public final class ConnectionLimits {
   void onConnection(HttpConnection connection) {
     if (connection instanceof ConnectionBase base) {
       switch (proxies.peer(connection)) {
-        case STRANGER -> Http2ResetLimit.install(base.channel());
+        case STRANGER -> {
+          setIdleTimeout(base, bounds.idleMillis());
+          Http2ResetLimit.install(base.channel());
+        }
         case PROXY -> {
           setIdleTimeout(base, bounds.proxyIdleMillis());
           allowLargeHeaders(connection);
         }
         case GATEWAY -> setIdleTimeout(base, HttpBounds.DEFAULT.proxyIdleMillis());
       }
+    }
+  }
+
+  /** Keeps the request's connection open while the request runs. Must be called on its loop. */
+  static void onRequest(HttpServerRequest request) {
+    if (request.connection() instanceof ConnectionBase base
+        && base.channel().pipeline().get(IDLE) instanceof IdleTimeout timeout) {
+      timeout.onRequest(request);
     }
   }
 
@@ -58,9 +68,6 @@ public final class ConnectionLimits {
   }
 
   private static void setIdleTimeout(ConnectionBase connection, int idleMillis) {
-    connection
-        .channel()
-        .pipeline()
-        .replace(IDLE, IDLE, new IdleStateHandler(0, 0, idleMillis, TimeUnit.MILLISECONDS));
+    connection.channel().pipeline().replace(IDLE, IDLE, new IdleTimeout(idleMillis));
   }
 }

@@ -307,10 +307,15 @@ public final class Listeners implements AutoCloseable {
       EventLoopMailbox loop = new EventLoopMailbox(own);
       vertx.setPeriodic(SWEEP_MILLIS, _ -> requestListener.timeOutRequests(loop));
       vertx.setPeriodic(EventLoopMailbox.TICK_MILLIS, _ -> loop.measureLag());
+      Handler<HttpServerRequest> requestHandler = requestListener.handlerFor(loop);
       return vertx
           .createHttpServer(options)
           .connectionHandler(connectionHandler(loop))
-          .requestHandler(requestListener.handlerFor(loop))
+          .requestHandler(
+              request -> {
+                ConnectionLimits.onRequest(request);
+                requestHandler.handle(request);
+              })
           .invalidRequestHandler(requestListener::rejectMalformed)
           .listen(address)
           .onSuccess(servers::add);

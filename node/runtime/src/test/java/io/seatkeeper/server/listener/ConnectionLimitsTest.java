@@ -22,12 +22,14 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -49,15 +51,18 @@ final class ConnectionLimitsTest {
   @AutoClose private static PeerCertificates certificates;
   private static int port;
   private final Vertx vertx = Vertx.vertx();
+  private final List<HttpServerRequest> running = new CopyOnWriteArrayList<>();
   private @Nullable Listeners listeners;
 
   /** Answers GETs, with the beginning of an answer that does not end, and nothing else. */
-  private static final class Answers implements RequestListener {
+  private final class Answers implements RequestListener {
     @Override
     public Handler<HttpServerRequest> handlerFor(EventLoopMailbox loop) {
       return request -> {
         if (request.method().equals(HttpMethod.GET)) {
           var _ = request.response().setChunked(true).write("begun");
+        } else {
+          running.add(request);
         }
       };
     }
@@ -177,6 +182,44 @@ final class ConnectionLimitsTest {
     listen(trusting("127.0.0.1"), HttpBounds.DEFAULT.keeping(LONG_MILLIS, SHORT_MILLIS));
     try (SharedConnection connection = SharedConnection.secured(vertx, port)) {
       Until.holds("it is closed", connection::isClosed);
+    }
+  }
+
+  @Test
+  void shouldKeepAConnectionUntilItsRequestIsAnswered() throws Exception {
+    int plainPort =
+        listen(trusting("10.0.0.1"), HttpBounds.DEFAULT.keeping(SHORT_MILLIS, LONG_MILLIS));
+    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), plainPort);
+        SharedConnection browser = SharedConnection.secured(vertx, port)) {
+      client.getOutputStream().write("PUT / HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(US_ASCII));
+      var _ = browser.request(HttpMethod.PUT, "/", Map.of()).send();
+      Until.holds("both requests run", () -> running.size() == 2);
+
+      outlastIdleTimeout(plainPort);
+      outlastIdleTimeout(plainPort);
+
+      assertThat(browser.isClosed()).isFalse();
+      running.forEach(request -> request.response().end("done").await());
+      assertThat(new String(client.getInputStream().readAllBytes(), US_ASCII)).endsWith("done");
+    }
+  }
+
+  @Test
+  void shouldCloseAConnectionWhoseRequestNeverArrivesWhole() throws Exception {
+    int plainPort =
+        listen(trusting("10.0.0.1"), HttpBounds.DEFAULT.keeping(SHORT_MILLIS, LONG_MILLIS));
+    try (Socket client = new Socket(InetAddress.getLoopbackAddress(), plainPort)) {
+      client
+          .getOutputStream()
+          .write("PUT / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\nhalf".getBytes(US_ASCII));
+
+      assertThat(client.getInputStream().read()).isEqualTo(-1);
+    }
+  }
+
+  private static void outlastIdleTimeout(int plainPort) throws IOException {
+    try (Socket idle = new Socket(InetAddress.getLoopbackAddress(), plainPort)) {
+      assertThat(idle.getInputStream().read()).isEqualTo(-1);
     }
   }
 
