@@ -13,7 +13,7 @@ public record ListSample(
     @ApiDoc("The detected meaning of each column, using the values of `columns`; empty for none.")
         List<String> columns,
     @ApiDoc("The first rows, including headers.") List<Line> lines,
-    @ApiDoc("With `ask=true`, the values of the columns that can change what is imported.")
+    @ApiDoc("Unless `ask` is `false`, the values of the columns that can change what is imported.")
         @Nullable List<ColumnValues> values,
     @ApiDoc("Present if the answers for an earlier list with the same columns were used.")
         @Nullable Boolean remembered) {

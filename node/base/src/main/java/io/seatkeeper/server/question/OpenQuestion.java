@@ -6,7 +6,7 @@ import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A question that an import did not ask, because the caller did not send {@code ask=true}. */
+/** A question that an import did not ask, because the caller sent {@code ask=false}. */
 @Json
 @ResponseSchema
 public record OpenQuestion(
@@ -17,7 +17,7 @@ public record OpenQuestion(
     @ApiDoc(value = "The ambiguous columns, numbered from 1.", itemDescription = "A column.")
         List<Integer> about) {
   public static final String LIST =
-      "Questions that `ask=true` would have raised. The list was read without their answers.";
+      "Questions that `ask=false` has suppressed. The list was read without their answers.";
 
   /** Responses omit the field when no question is open. */
   public static @Nullable List<OpenQuestion> orAbsent(List<OpenQuestion> questions) {

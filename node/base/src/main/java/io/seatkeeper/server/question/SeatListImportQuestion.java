@@ -57,7 +57,9 @@ public record SeatListImportQuestion(
     /** Some guests resemble ones that were imported before. */
     SIMILAR,
     /** The list has errors, which other meanings of its columns may resolve. */
-    COLUMNS
+    COLUMNS,
+    /** A guest list names no seats, so the import would choose them. */
+    NO_SEATS
   }
 
   /**

@@ -104,7 +104,7 @@ public final class ColumnGuesser {
                 .toList());
     boolean hasRanges = free.stream().anyMatch(ColumnStats::hasRanges);
     SeatListColumnMapping columns = known;
-    if (!columns.has(Column.SEAT)) {
+    if (!columns.has(Column.SEAT) && !(columns.has(Column.FROM) && columns.has(Column.TO))) {
       columns =
           assignFirstCandidate(
               columns,
@@ -137,7 +137,7 @@ public final class ColumnGuesser {
                   .sorted(Comparator.comparingInt(ColumnStats::changes).reversed())
                   .toList());
     }
-    int seat = columns.indexOf(Column.SEAT);
+    int seat = columns.indexOf(columns.has(Column.SEAT) ? Column.SEAT : Column.FROM);
     if (!columns.has(Column.SECTION)) {
       columns =
           assignFirstCandidate(

@@ -68,12 +68,13 @@ final class SeatListColumnCheck {
   /** Null, with a fault and a question, if the columns are not clear. */
   @Nullable Result run(ImportErrors errors) {
     findDoubts();
-    boolean asksAll = options.asking() == SeatListImportOptions.Asking.ALWAYS;
-    review.applyAnswers(options.columns(), asksAll ? options.memory() : AnswerMemory.EMPTY);
+    boolean asks = options.asks();
+    boolean remembers = options.asking().usesEarlierAnswers();
+    review.applyAnswers(options.columns(), remembers ? options.memory() : AnswerMemory.EMPTY);
     boolean isGiven = !options.columns().isEmpty();
     boolean isAmbiguous = !isGiven && !ambiguities.isEmpty();
     boolean isOpen = !review.doubts().isEmpty();
-    if (isOpen && (asksAll || (isAmbiguous && options.asks()) || (found.isGuessed() && !isGiven))) {
+    if (isOpen && (asks || (found.isGuessed() && !isGiven))) {
       SeatListImportQuestion question = question();
       errors.setQuestion(question);
       errors.add(
@@ -93,7 +94,7 @@ final class SeatListColumnCheck {
       errors.addNote(ambiguities.getFirst().message() + " " + ambiguities.getFirst().guess());
     }
     List<ColumnAnswer> answers =
-        isGiven || asksAll ? review.answers() : detected.stream().map(ColumnAnswer::of).toList();
+        isGiven || asks ? review.answers() : detected.stream().map(ColumnAnswer::of).toList();
     SeatListColumnMapping columns =
         SeatListColumnMapping.fromOption(
             ColumnAnswer.meaningsOf(blocks.answersBelow(headings, answers)));
@@ -106,8 +107,8 @@ final class SeatListColumnCheck {
         new SeatListHeaderRow(found.header(), columns, found.isChosen(), false),
         blocks,
         answers,
-        asksAll ? review.describe(sample) : sample,
-        review.toRemember(asksAll));
+        asks ? review.describe(sample) : sample,
+        review.toRemember(remembers));
   }
 
   private void findDoubts() {
@@ -131,8 +132,30 @@ final class SeatListColumnCheck {
         addDoubt(first);
       }
     }
+    doubtSteps();
     int venues = SeatListVenueFilter.findVenueColumn(headings);
     review.reviewUnread(column -> column == venues);
+  }
+
+  /** Beside a first and a last seat, a 2 may say that only every other seat exists. */
+  private void doubtSteps() {
+    SeatListColumnMapping columns = SeatListColumnMapping.fromOption(review.proposedMeanings());
+    if (!columns.has(Column.FROM) || !columns.has(Column.TO) || columns.has(Column.COUNT)) {
+      return;
+    }
+    for (int column = 0; column < review.proposedMeanings().size(); column++) {
+      if (review.proposedMeanings().get(column).isEmpty()
+          && review.profile(column).anyMatch("2"::equals)
+          && review.profile(column).allMatch(List.of("1", "2")::contains)) {
+        review.addDoubt(
+            new Doubt(
+                Code.UNKNOWN_COLUMN,
+                List.of(column),
+                ("The values in %s may be the step between seat numbers, which is not read. For"
+                        + " every other seat, write 1-7 odd, or add the number of seats.")
+                    .formatted(review.profile(column).describe())));
+      }
+    }
   }
 
   private void addDoubt(Ambiguity ambiguity) {

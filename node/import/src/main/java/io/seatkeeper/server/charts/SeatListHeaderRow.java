@@ -5,8 +5,10 @@ import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import io.seatkeeper.server.cells.SeatPhrase;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.TakenSeatWords;
 import io.seatkeeper.server.columns.ColumnAnswer;
 import io.seatkeeper.server.plans.MarkedSeatPlan;
+import io.seatkeeper.server.seatcolumns.SeatListVocabulary;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -104,8 +106,14 @@ record SeatListHeaderRow(
         header < 0
             ? SeatListColumnMapping.fromOption(List.of())
             : SeatListColumnMapping.fromHeaderNames(lines.get(header));
-    SeatListColumnMapping guess =
-        ColumnGuesser.guess(lines.subList(header + 1, lines.size()), named);
+    List<SheetRow> below = lines.subList(header + 1, lines.size());
+    SeatListColumnMapping bounded =
+        header < 0 ? null : SeatListVocabulary.withRowBounds(lines.get(header), below, named);
+    SeatListColumnMapping guess = ColumnGuesser.guess(below, bounded == null ? named : bounded);
+    int category = named.has(Column.CATEGORY) ? -1 : guess.indexOf(Column.CATEGORY);
+    if (category >= 0 && below.stream().anyMatch(row -> TakenSeatWords.is(row.cell(category)))) {
+      guess = guess.withColumn(null, List.of(category));
+    }
     int last = Math.clamp(lines.getLast().width() - 1, 0, ColumnAnswer.MAX_COLUMNS - 1);
     return new SeatListHeaderRow(
         header,
@@ -115,7 +123,7 @@ record SeatListHeaderRow(
   }
 
   /** Finds unrecognised headers: a row of words with numbers below it; -1 if there is none. */
-  private static int guessHeaderIndex(List<SheetRow> lines) {
+  static int guessHeaderIndex(List<SheetRow> lines) {
     int width = lines.stream().limit(MAX_SEARCH_ROWS).mapToInt(SheetRow::width).max().orElse(0);
     for (int line = 0; line < Math.min(MAX_SEARCH_ROWS, lines.size() - 1); line++) {
       if (hasDigits(lines.get(line)) && lines.get(line).filledCellCount() >= Math.min(2, width)) {

@@ -5,11 +5,11 @@ import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.TakenSeatWords;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,14 +19,6 @@ import java.util.Set;
  */
 final class SeatListImportNotes {
   private static final int MAX_LISTED_COLUMNS = 30;
-
-  /** Words that mark a seat as not for sale. */
-  private static final Set<String> TAKEN =
-      Set.of(
-          ("sold booked reserved blocked hidden unavailable killed verkauft reserviert gesperrt"
-                  + " belegt vendu réservé bloqué vendido reservado bloqueado venduto riservato"
-                  + " bloccato")
-              .split(" ", -1));
 
   private static final Set<Column> MARKS =
       Set.of(Column.ACCESSIBLE, Column.COMPANION, Column.RESTRICTED);
@@ -143,12 +135,11 @@ final class SeatListImportNotes {
   /** Describes the seat markings found in an unmapped column. */
   private static String describeMarkings(String name, Map<String, Integer> texts) {
     StringBuilder said = new StringBuilder();
-    String small = name.toLowerCase(Locale.ROOT);
-    boolean hasTaken = TAKEN.stream().anyMatch(word -> small.endsWith("(" + word + ")"));
+    boolean hasTaken = TakenSeatWords.is(name.substring(name.indexOf('(') + 1));
     for (Map.Entry<String, Integer> text : texts.entrySet()) {
       Column called = SeatListColumnMapping.meaningOf(text.getKey());
       boolean isMark = called != null && MARKS.contains(called);
-      boolean isTaken = TAKEN.contains(text.getKey().toLowerCase(Locale.ROOT));
+      boolean isTaken = TakenSeatWords.is(text.getKey());
       hasTaken |= isTaken;
       if (isMark || isTaken) {
         said.append(" It says \"")

@@ -2,6 +2,7 @@ package io.seatkeeper.server.charts;
 
 import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import io.seatkeeper.server.columns.AnswerMemory;
+import io.seatkeeper.server.columns.Asking;
 import io.seatkeeper.server.columns.ColumnAnswer;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  *     seats
  * @param columns what each column has, from the left: one of {@link #COLUMNS}, or empty for what
  *     nobody needs; none for what the headers say
- * @param asking when a list that can be read in several ways is rejected with a question. Otherwise
- *     the most likely way is taken, and reported
  * @param order in which the seats of each row stand; null for what the list tells
  * @param venue the one that is meant in a list of several, or {@link #ALL_VENUES}; empty for none
  */
@@ -41,13 +40,6 @@ public record SeatListImportOptions(
 
   public static final List<String> COLUMNS =
       Stream.of(Column.values()).map(Column::optionValue).toList();
-
-  public enum Asking {
-    NEVER,
-    /** Not about unread columns or unknown values, which programs that preview do not expect. */
-    ABOUT_HEADINGS,
-    ALWAYS
-  }
 
   public enum Order {
     LISTED,
@@ -81,7 +73,7 @@ public record SeatListImportOptions(
         encoding,
         sheet,
         columns,
-        asks ? Asking.ALWAYS : Asking.NEVER,
+        asks ? Asking.UNLESS_ANSWERED : Asking.NEVER,
         order,
         venue,
         AnswerMemory.EMPTY);
@@ -92,6 +84,6 @@ public record SeatListImportOptions(
   }
 
   boolean asks() {
-    return asking != Asking.NEVER;
+    return asking.asks();
   }
 }

@@ -22,9 +22,12 @@ import io.seatkeeper.server.sheets.SheetFills;
 import io.seatkeeper.server.sheets.TableFile;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
 import org.agrona.collections.LongHashSet;
 import org.jspecify.annotations.Nullable;
 
@@ -40,16 +43,20 @@ public final class SeatListImporter {
   }
 
   public static ImportResult read(DrawingImporter.Source source, SeatListImportOptions options) {
-    return read(source, options, SeatEngine.NEWEST_BEHAVIOUR);
+    return read(source, options, SeatEngine.NEWEST_BEHAVIOUR, _ -> {});
   }
 
   /**
    * Reads a list.
    *
    * @param behaviour the behaviour version that every shard has
+   * @param onPlaces gets the number of places so far before they take memory, and may throw
    */
   public static ImportResult read(
-      DrawingImporter.Source source, SeatListImportOptions options, int behaviour) {
+      DrawingImporter.Source source,
+      SeatListImportOptions options,
+      int behaviour,
+      IntConsumer onPlaces) {
     ImportErrors errors = new ImportErrors();
     try {
       ParsedList drawn =
@@ -57,7 +64,8 @@ public final class SeatListImporter {
               TableFile.readBytes(source.open()),
               options,
               errors,
-              new UnsupportedChartFeatureFilter(behaviour));
+              new UnsupportedChartFeatureFilter(behaviour),
+              onPlaces);
       Venue venue = drawn == null || !errors.isEmpty() ? null : drawn.assembler.assemble();
       if (venue != null) {
         noteOverlaps(venue, errors);
@@ -97,37 +105,43 @@ public final class SeatListImporter {
       byte[] bytes,
       SeatListImportOptions options,
       ImportErrors errors,
-      UnsupportedChartFeatureFilter filter)
+      UnsupportedChartFeatureFilter filter,
+      IntConsumer onPlaces)
       throws IOException {
     String other = WrongFileDetector.describeIfNotTable(bytes);
     if (other != null) {
       errors.add("", "", ImportError.Code.UNKNOWN_FORMAT, other);
       return null;
     }
-    TableFile file =
+    TableFile read =
         TableFile.read(bytes, options.encoding(), sheet -> new SeatCountGuard(sheet, options));
+    TableFile file = options.asks() ? withHiddenRowsInColumn(read) : read;
     List<SheetRow> all =
         file.isBook()
             ? SheetSelector.selectRows(file.sheets(), options, errors)
             : rowsOfTextFile(file, options, errors);
-    reportHiddenRows(file, all, errors);
     SeatListCategories categories = new SeatListCategories();
     if (errors.isEmpty() && options.columns().isEmpty() && SpreadsheetSeatPlanReader.isPlan(all)) {
-      CellFills fills =
+      Optional<NamedSheet> plan =
           file.sheets().stream()
               .filter(sheet -> file.isBook() && sheet.lines().equals(all))
-              .min(Comparator.comparing(sheet -> !sheet.name().equals(options.sheet())))
-              .map(sheet -> SheetFills.read(bytes, sheet.name()))
-              .orElseGet(CellFills::new);
+              .min(Comparator.comparing(sheet -> !sheet.name().equals(options.sheet())));
+      CellFills fills =
+          plan.map(sheet -> SheetFills.read(bytes, sheet.name())).orElseGet(CellFills::new);
+      BitSet hidden = plan.map(NamedSheet::hidden).orElseGet(BitSet::new);
+      if (!options.asks()) {
+        reportHiddenRows(file, all, errors);
+      }
       return new ParsedList(
           new VenueAssembler(
-              SpreadsheetSeatPlanReader.read(all, fills, options, categories, errors),
+              SpreadsheetSeatPlanReader.read(all, fills, hidden, options, categories, errors),
               errors,
               filter),
           SpreadsheetSeatPlanReader.sample(all),
           categories.prices(),
           List.of());
     }
+    reportHiddenRows(file, all, errors);
     List<SheetRow> lines =
         errors.isEmpty() ? SeatListVenueFilter.filterRows(all, options, errors) : all;
     SeatListHeaderRow row = errors.isEmpty() ? SeatListHeaderRow.of(lines, options, errors) : null;
@@ -137,12 +151,35 @@ public final class SeatListImporter {
       return null;
     }
     Drawing drawing =
-        new SeatListReader(lines, checked, categories, errors).read(options, checked.sample());
+        new SeatListReader(lines, checked, categories, errors, onPlaces)
+            .read(options, checked.sample());
     return new ParsedList(
         new VenueAssembler(drawing, errors, filter),
         checked.sample(),
         categories.prices(),
         checked.toRemember());
+  }
+
+  private static TableFile withHiddenRowsInColumn(TableFile file) {
+    return new TableFile(
+        file.sheets().stream()
+            .map(
+                sheet ->
+                    sheet.hidden().isEmpty() || SpreadsheetSeatPlanReader.isPlan(sheet.lines())
+                        ? sheet
+                        : withHiddenRowsInColumn(sheet))
+            .toList(),
+        file.isBook(),
+        file.guessed());
+  }
+
+  private static NamedSheet withHiddenRowsInColumn(NamedSheet sheet) {
+    int first = SeatListHeaderRow.find(sheet.lines());
+    int guessed = first < 0 ? SeatListHeaderRow.guessHeaderIndex(sheet.lines()) : first;
+    return sheet.withHiddenRowsInColumn(
+        row ->
+            SeatListColumnMapping.of(row) != null
+                || (guessed >= 0 && row.equals(sheet.lines().get(guessed))));
   }
 
   private static void reportHiddenRows(TableFile file, List<SheetRow> read, ImportErrors errors) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -43,6 +44,7 @@ final class SeatListReader {
   private final SeatListColumnCheck.Result checked;
   private final SeatListCells cells;
   private final ImportErrors errors;
+  private final IntConsumer onPlaces;
   private final Map<String, SeatListDrawingBuilder.Section> sections = new LinkedHashMap<>();
 
   private final SeatListCategories categories;
@@ -62,7 +64,9 @@ final class SeatListReader {
       List<SheetRow> lines,
       SeatListColumnCheck.Result checked,
       SeatListCategories categories,
-      ImportErrors errors) {
+      ImportErrors errors,
+      IntConsumer onPlaces) {
+    this.onPlaces = onPlaces;
     this.categories = categories;
     this.lines = lines;
     this.listHeaderRow = checked.row();
@@ -212,6 +216,7 @@ final class SeatListReader {
   private void countPlaces(SheetRow sheetRow, int more) throws RowCollector.TooMuchException {
     places += more;
     checkPlaceLimit(places, sheetRow);
+    onPlaces.accept(places);
   }
 
   static void checkPlaceLimit(int places, SheetRow sheetRow) throws RowCollector.TooMuchException {

@@ -4,6 +4,7 @@ import io.seatkeeper.server.cells.CellFills;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.TakenSeatWords;
 import io.seatkeeper.server.charts.Drawing.Position;
 import io.seatkeeper.server.charts.Drawing.Seat;
 import io.seatkeeper.server.charts.SeatListImportOptions.Order;
@@ -16,6 +17,7 @@ import io.seatkeeper.server.question.ListSample;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Choice;
 import io.seatkeeper.server.sheets.RowCollector;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,13 +38,15 @@ final class SpreadsheetSeatPlanReader {
   }
 
   /**
-   * Converts a plan to a drawing.
+   * Converts a plan to a drawing. An import that asks leaves out the seats in hidden lines, and
+   * those whose colour the key calls sold.
    *
    * @throws RowCollector.TooMuchException if there are more places than a venue may have
    */
   static Drawing read(
       List<SheetRow> lines,
       CellFills fills,
+      BitSet hiddenLines,
       SeatListImportOptions options,
       SeatListCategories categories,
       ImportErrors errors)
@@ -64,10 +68,17 @@ final class SpreadsheetSeatPlanReader {
               + " colour the cells and save the file as .xlsx: CSV has no colours.");
       return SeatListDrawingBuilder.withPositions(Map.of(), categories, null).build("", "");
     }
-    boolean asks = options.asking() == SeatListImportOptions.Asking.ALWAYS;
+    boolean asks = options.asks();
     PlanColourLegend legend =
         new PlanColourLegend(marked, fills, asks, options.order() == Order.TOTALLED);
-    legend.meanings().forEach(categories::addColour);
+    legend
+        .meanings()
+        .forEach(
+            (colour, meaning) -> {
+              if (!asks || !isTaken(meaning)) {
+                categories.addColour(colour, meaning);
+              }
+            });
     SpreadsheetSeatPlan plan = legend.plan();
     List<Place> places = plan.places();
     SeatListReader.checkPlaceLimit(places.size(), lines.getLast());
@@ -89,9 +100,14 @@ final class SpreadsheetSeatPlanReader {
                         == SeatListColumnMapping.Column.ACCESSIBLE)
             .toList();
     SeatListImportNotes notes = new SeatListImportNotes();
+    ExampleCollector leftOut = new ExampleCollector();
     for (Place place : places) {
       String section = isTitle ? "" : place.section();
       PlanColourLegend.Meaning colour = legend.meanings().get(legend.colourOf(place));
+      if (asks && (hiddenLines.get(place.line()) || (colour != null && isTaken(colour)))) {
+        leftOut.add(() -> (place.row() + " " + place.seat()).strip());
+        continue;
+      }
       String category = colour == null ? categories.categoryOfSection(section) : colour.name();
       ImportedSeatRow row =
           sections
@@ -120,13 +136,21 @@ final class SpreadsheetSeatPlanReader {
       askAboutTotals(doubtful, sample(lines), asks, errors);
     }
     reportNotes(plan, errors);
-    reportNotes(legend, fills, errors);
+    reportNotes(legend, fills, asks, errors);
+    leftOut.report(
+        errors::addNote,
+        "Left out because their row is hidden or the key marks them as taken. To sell them, show"
+            + " the row or rename the colour");
     notes.report(errors);
     double middle = places.stream().mapToInt(Place::column).average().orElse(0) / across;
     int stage = plan.stageLine() < 0 ? lines.getFirst().number() - 3 : plan.stageLine();
     return SeatListDrawingBuilder.withPositions(
             sections, categories, new Position(middle, stage / down))
         .build(plan.title().isEmpty() ? heading : plan.title(), plan.stage());
+  }
+
+  private static boolean isTaken(PlanColourLegend.Meaning colour) {
+    return colour.price().isEmpty() && TakenSeatWords.is(colour.name());
   }
 
   /** The beginning of a plan, whose columns have no meanings. */
@@ -177,12 +201,12 @@ final class SpreadsheetSeatPlanReader {
         .orElse(1);
   }
 
-  private static void reportNotes(PlanColourLegend legend, CellFills fills, ImportErrors errors) {
+  private static void reportNotes(
+      PlanColourLegend legend, CellFills fills, boolean asks, ImportErrors errors) {
     ExampleCollector explained = new ExampleCollector();
     ExampleCollector others = new ExampleCollector();
-    legend
-        .meanings()
-        .values()
+    legend.meanings().values().stream()
+        .filter(colour -> !asks || !isTaken(colour))
         .forEach(
             colour ->
                 (colour.isInKey() ? explained : others)

@@ -115,7 +115,7 @@ public final class ColumnReview {
         continue;
       }
       String likely = vocabulary.proposeMeaning(profile, proposedMeanings());
-      if (profile.mayMatter() || !likely.isEmpty()) {
+      if (mayMatter(column) || !likely.isEmpty()) {
         propose(column, likely);
         String values =
             ValueReview.examples(
@@ -128,6 +128,10 @@ public final class ColumnReview {
                     .formatted(profile.describe(), values)));
       }
     }
+  }
+
+  private boolean mayMatter(int column) {
+    return profile(column).mayMatter() || vocabulary.warnsOfAllRows(profile(column));
   }
 
   /** Equal small numbers or flags can be a coincidence, unless the heading says the same. */
@@ -314,8 +318,7 @@ public final class ColumnReview {
       ColumnAnswer earlier = recall(column);
       boolean wasSeen =
           doubted.contains(column)
-              && (profile(column).mayMatter()
-                  || !(proposed.get(column) + detected.get(column)).isEmpty());
+              && (mayMatter(column) || !(proposed.get(column) + detected.get(column)).isEmpty());
       boolean isOwn =
           wasSeen
               || !answer.equals(ColumnAnswer.of(detected.get(column)))

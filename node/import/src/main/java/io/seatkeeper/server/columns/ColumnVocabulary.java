@@ -33,14 +33,19 @@ public interface ColumnVocabulary {
    */
   @Nullable Boolean readKeyword(String meaning, ColumnProfile column, String text);
 
-  /** The likely answer for a value that a person must decide; null if its word gives no hint. */
-  default @Nullable Boolean proposeAnswer(String meaning, String text) {
+  /** The likely answer for a value that a person must decide; null if its words give no hint. */
+  default @Nullable Boolean proposeAnswer(String meaning, ColumnProfile column, String text) {
     return CellWords.yesOrNo(text);
   }
 
   /** Whether a value says that its row does not count, in whichever column it stands. */
   default boolean isWarning(String text) {
     return false;
+  }
+
+  /** Whether a column that has the same value in all rows may say that none of them counts. */
+  default boolean warnsOfAllRows(ColumnProfile column) {
+    return column.isConstant() && column.allMatch(this::isWarning);
   }
 
   /** Removes the parts of a remembered answer that another parameter of the request overrules. */

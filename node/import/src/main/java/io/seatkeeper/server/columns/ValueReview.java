@@ -88,16 +88,16 @@ final class ValueReview {
   /** Without a hint, a value is the opposite of the known ones, and most rows are ordinary. */
   private boolean propose(String text) {
     boolean usual = List.of(ColumnVocabulary.STATUS, "active").contains(answer.meaning());
-    if (text.isEmpty()) {
+    Boolean hint = vocabulary.proposeAnswer(answer.meaning(), column, text);
+    if (text.isEmpty() && hint == null) {
       // Beside only ticks or only dates, as under "Paid" or "Paid on", an empty cell means no.
       return usual
           && !(column.shape() == ValueShape.DATE
               || column.allMatch(CellWords::isYes)
               || column.saysNone());
     }
-    Boolean hint = isCross(text) ? Boolean.FALSE : vocabulary.proposeAnswer(answer.meaning(), text);
     if (hint != null) {
-      return hint;
+      return hint && !isCross(text);
     }
     // Two words are probably yes and no. Among empty cells, any other words are marks.
     boolean isPair = column.values().size() == 2 && column.shape() == ValueShape.TERM;
@@ -118,7 +118,7 @@ final class ValueReview {
 
   private @Nullable Boolean readOrHint(String text) {
     Boolean known = read(text);
-    return known != null ? known : vocabulary.proposeAnswer(answer.meaning(), text);
+    return known != null ? known : vocabulary.proposeAnswer(answer.meaning(), column, text);
   }
 
   boolean hasYesOrNo() {

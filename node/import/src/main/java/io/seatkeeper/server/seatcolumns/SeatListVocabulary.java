@@ -2,6 +2,9 @@ package io.seatkeeper.server.seatcolumns;
 
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
+import io.seatkeeper.server.cells.SeatRangeCell;
+import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.cells.TakenSeatWords;
 import io.seatkeeper.server.columns.CellWords;
 import io.seatkeeper.server.columns.ColumnProfile;
 import io.seatkeeper.server.columns.ColumnVocabulary;
@@ -42,7 +45,13 @@ public final class SeatListVocabulary implements ColumnVocabulary {
         return bound;
       }
     }
+    if (isHeadedAsTaken(column) || (!column.isConstant() && column.anyMatch(TakenSeatWords::is))) {
+      return Column.STATUS;
+    }
     Column part = proposeLabelPart(column, present);
+    if (part == null && !column.isConstant() && column.anyMatch(TakenSeatWords::begin)) {
+      return Column.STATUS;
+    }
     if (part != null || !column.mayMatter()) {
       return part;
     }
@@ -53,6 +62,83 @@ public final class SeatListVocabulary implements ColumnVocabulary {
     return lacksCategories && column.headingHas(CATEGORY)
         ? (column.shape() == ValueShape.AMOUNT ? Column.PRICE : Column.CATEGORY)
         : null;
+  }
+
+  /** Whether a column such as Sold or Reserved for marks some seats, and leaves the others. */
+  private static boolean isHeadedAsTaken(ColumnProfile column) {
+    return TakenSeatWords.begin(column.heading())
+        && !column.allMatch(CellWords::isNo)
+        && (column.emptyRows() > 0 || column.anyMatch(CellWords::isNo));
+  }
+
+  /** The seats that a list marks as taken are left out, and all others are kept. */
+  @Override
+  public @Nullable Boolean proposeAnswer(String meaning, ColumnProfile column, String text) {
+    if (meaning.equals(STATUS) && isHeadedAsTaken(column)) {
+      return text.isEmpty() || CellWords.isNo(text);
+    }
+    if (meaning.equals(STATUS) && column.anyMatch(this::isWarning)) {
+      return !isWarning(text) && !CellWords.isNo(text);
+    }
+    return CellWords.yesOrNo(text);
+  }
+
+  @Override
+  public boolean isWarning(String text) {
+    return TakenSeatWords.begin(text);
+  }
+
+  @Override
+  public boolean warnsOfAllRows(ColumnProfile column) {
+    return ColumnVocabulary.super.warnsOfAllRows(column)
+        || (TakenSeatWords.begin(column.heading()) && !column.allMatch(CellWords::isNo));
+  }
+
+  /**
+   * Finds the first and the last seat of each row in two adjacent columns with unknown headings.
+   *
+   * @return the known columns with those two; null if there are none
+   */
+  public static @Nullable SeatListColumnMapping withRowBounds(
+      SheetRow headings, List<SheetRow> lines, SeatListColumnMapping known) {
+    List<SheetRow> rows =
+        lines.stream().filter(row -> row.filledCellCount() > 1 && !row.isTotal()).toList();
+    List<String> meanings = known.optionValues(headings.width());
+    for (int from = 0; from + 1 < headings.width() && !known.hasSeats(); from++) {
+      if (List.of("", Column.FROM.optionValue()).contains(meanings.get(from))
+          && List.of("", Column.TO.optionValue()).contains(meanings.get(from + 1))
+          && areBounds(headings, rows, from, known)) {
+        return known
+            .withColumn(Column.FROM, List.of(from))
+            .withColumn(Column.TO, List.of(from + 1));
+      }
+    }
+    return null;
+  }
+
+  private static boolean areBounds(
+      SheetRow headings, List<SheetRow> rows, int from, SeatListColumnMapping known) {
+    ColumnProfile first = new ColumnProfile(from, headings.cell(from), rows);
+    ColumnProfile last = new ColumnProfile(from + 1, headings.cell(from + 1), rows);
+    if (Stream.of(first, last).anyMatch(each -> !each.allMatch(SeatRangeCell::isNumber))) {
+      return false;
+    }
+    if (first.headingHas(FIRST) && last.headingHas(LAST)) {
+      return true;
+    }
+    boolean hasOneLinePerRow =
+        rows.stream()
+                .map(row -> List.of(known.cell(row, Column.SECTION), known.cell(row, Column.ROW)))
+                .distinct()
+                .count()
+            == rows.size();
+    return known.has(Column.ROW)
+        && hasOneLinePerRow
+        && (first.anyMatch("1"::equals) || first.anyMatch(ROUND_START.asMatchPredicate()))
+        && rows.stream()
+            .allMatch(
+                row ->
+                    SeatListCells.parse(row.cell(from)) <= SeatListCells.parse(row.cell(from + 1)));
   }
 
   /** In a list with one line per row, the names of rows and sections need not repeat. */

@@ -2,9 +2,11 @@ package io.seatkeeper.server.sheets;
 
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SheetRow;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * A visible sheet of a workbook.
@@ -15,6 +17,37 @@ import java.util.function.Consumer;
 public record NamedSheet(String name, List<SheetRow> lines, BitSet hidden) {
   /** The last row of a sheet in Excel and LibreOffice. */
   static final int MAX_ROW = 1 << 20;
+
+  /**
+   * Marks the hidden rows in a further column, so that an import asks about them as about any other
+   * status.
+   *
+   * @param isHeader whether a row gets that column's heading
+   */
+  public NamedSheet withHiddenRowsInColumn(Predicate<SheetRow> isHeader) {
+    int width = lines.stream().mapToInt(SheetRow::width).max().orElse(0);
+    int minCells = Math.min(2, width);
+    // A title with a second cell would no longer be one.
+    Predicate<SheetRow> isMarked =
+        row -> hidden.get(row.number()) && row.filledCellCount() >= minCells && !isHeader.test(row);
+    if (width >= RowCollector.MAX_COLUMNS || lines.stream().noneMatch(isMarked)) {
+      return this;
+    }
+    List<SheetRow> marked = new ArrayList<>();
+    boolean isBelowHeader = false;
+    for (SheetRow row : lines) {
+      if (isHeader.test(row)) {
+        isBelowHeader = true;
+        marked.add(row.withCell(width, "Hidden"));
+      } else if (isBelowHeader && isMarked.test(row)) {
+        marked.add(row.withCell(width, "hidden"));
+      } else {
+        // Below two headings, a row with one cell would pass for a title.
+        marked.add(isBelowHeader && width == 1 && !row.isEmpty() ? row.withCell(1, "shown") : row);
+      }
+    }
+    return isBelowHeader ? new NamedSheet(name, marked, new BitSet()) : this;
+  }
 
   /** Adds a note that names the hidden rows. */
   public void reportHiddenRows(Consumer<String> notes) {

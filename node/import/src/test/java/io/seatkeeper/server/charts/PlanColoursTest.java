@@ -28,6 +28,10 @@ class PlanColoursTest {
   private static final String ROWS = "A,1#y,2#y,3#y,4#y/B,1#b,2#b,3#b,4";
 
   private static Success imported(String plan) throws IOException {
+    return imported(plan, SeatListImportOptions.NONE);
+  }
+
+  private static Success imported(String plan, SeatListImportOptions options) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (Workbook book = new Workbook(bytes, "test", "1.0")) {
       book.newWorksheet("Read me").value(0, 0, "Nothing");
@@ -44,7 +48,7 @@ class PlanColoursTest {
         }
       }
     }
-    return Lists.imported(bytes.toByteArray(), SeatListImportOptions.NONE);
+    return Lists.imported(bytes.toByteArray(), options);
   }
 
   /** Of the first seat of each row, and of the last seat. */
@@ -176,5 +180,13 @@ class PlanColoursTest {
 
     assertThat(List.of(fills.colourAt(2, 0), fills.colourAt(2, 2), fills.colourAt(3, 0)))
         .containsExactly(0xFF0000, 0xCCFFCC, CellFills.NONE);
+  }
+
+  @Test
+  void shouldLeaveOutTheSeatsThatTheKeyCallsSold() throws IOException {
+    Success imported = imported(ROWS + "//,#y,Gold/,#b,Sold", Lists.ASKING);
+
+    assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3 4 | B 4");
+    assertThat(imported.notes()).anyMatch(note -> note.endsWith("B 1, B 2, B 3."));
   }
 }

@@ -12,6 +12,8 @@ import io.seatkeeper.server.question.OpenQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.testsupport.InventedWords;
 import io.seatkeeper.testsupport.TestSeed;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +21,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,13 +32,16 @@ class SeatListQuestionsTest {
   private static final int LISTS = Integer.getInteger("seatkeeper.audiences", 300);
 
   private static ImportResult read(String list, String columns) {
+    return read(list.replace('/', '\n').getBytes(UTF_8), columns);
+  }
+
+  private static ImportResult read(byte[] list, String columns) {
     List<ColumnAnswer> answers =
         columns.isEmpty()
             ? List.of()
             : ColumnAnswer.parseAll(
                 columns, SeatListImportOptions.COLUMNS, SeatListColumnMapping::canHaveYesOrNo);
-    return Lists.read(
-        list.replace('/', '\n').getBytes(UTF_8), new SeatListImportOptions("", "", answers, true));
+    return Lists.read(list, new SeatListImportOptions("", "", answers, true));
   }
 
   private static SeatListImportQuestion question(String list) {
@@ -86,7 +93,16 @@ class SeatListQuestionsTest {
           Row,Seat count,Vanaf/A,1,7/Row,Seats/B,1-2 ; UNKNOWN_COLUMN ; A-7 B-1 B-2
           Row,Seat/A,1/Wheelchair,Row,Seat/nie,B,1/tak,B,2/nie,B,3 ; STATUS ; A-1 B-1 B-2* B-3
           Row,Seat,ADA/A,1,N/A,2,Y ; UNKNOWN_COLUMN ; A-1 A-2*
-          Row,Seat,Status/A,1,sold/A,2,free ; UNKNOWN_COLUMN ; A-1 A-2
+          Row,Seat,Status/A,1,sold/A,2,free ; UNKNOWN_COLUMN ; A-2
+          Row,Seat,Status/A,1,Verkauft/A,2,Verkauft/A,3,/A,4,frei ; UNKNOWN_COLUMN ; A-3 A-4
+          Row,Seat,Sold/A,1,x/A,2,/A,3, ; UNKNOWN_COLUMN ; A-2 A-3
+          Row,Seat,Hidden/A,1,no/A,2,yes ; UNKNOWN_COLUMN ; A-1
+          Row,Seat,Notes/A,1,Sold to Ada/A,2,not sold ; UNKNOWN_COLUMN ; A-2
+          Row,Seat,Seating/A,1,Reserved/A,2,Reserved ; UNKNOWN_COLUMN ; A-1 A-2
+          Section,Row,First,Last/S,A,1,2/S,B,3,5 ; NO_HEADERS ; S-A-1 S-A-2 S-B-3 S-B-4 S-B-5
+          Row,Low Seat,High Seat/A,1,2/B,1,3 ; NO_HEADERS ; A-1 A-2 B-1 B-2 B-3
+          Row,Od,Do/A,1,2/B,2,3 ; NO_HEADERS ; A-1 A-2 B-2 B-3
+          Row,First seat,Last seat,Increment/A,1,3,2 ; UNKNOWN_COLUMN ; A-1 A-2 A-3
           Section,Seat,Capacity/Left,2,/Right,3, ; NAME_OR_COUNT ; Left-1 Left-2 Right-1 Right-2 Right-3
           """)
   void shouldProposeAnAnswerThatSettlesTheList(
@@ -96,6 +112,37 @@ class SeatListQuestionsTest {
     assertThat(question.code()).isEqualTo(code);
     assertThat(seats(read(list, question.proposal())))
         .containsExactlyInAnyOrder(expected.split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          Row,Seat/A,1/A,2/A,3 ; A-1 A-3
+          Seat/A1/A2/A3 ; A-1 A-3
+          ,,STAGE/A,1,2,3/B,1,2,3,4/C,1,2,3 ; A-1 A-2 A-3 C-1 C-2 C-3
+          """)
+  void shouldNotSellTheSeatsOfAHiddenRow(String list, String expected) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (Workbook book = new Workbook(bytes, "test", "1.0")) {
+      Worksheet sheet = book.newWorksheet("Seats");
+      String[] lines = list.split("/", -1);
+      for (int line = 0; line < lines.length; line++) {
+        String[] cells = lines[line].split(",", -1);
+        for (int column = 0; column < cells.length; column++) {
+          sheet.value(line, column, cells[column]);
+        }
+      }
+      sheet.hideRow(2);
+    }
+
+    ImportResult result = Lists.read(bytes.toByteArray(), Lists.ASKING);
+    if (result instanceof Failure asked) {
+      result = read(bytes.toByteArray(), Objects.requireNonNull(asked.question()).proposal());
+    }
+
+    assertThat(seats(result)).containsExactlyInAnyOrder(expected.split(" ", -1));
   }
 
   @Test

@@ -6,7 +6,8 @@ import java.util.List;
 
 /** Guest lists in words that the import does not know. */
 final class GuestQuestions {
-  private static final String ROUTE = "POST " + EVENT + "/guest-imports?ask=true";
+  private static final String PLAIN = "POST " + EVENT + "/guest-imports";
+  private static final String ROUTE = PLAIN + "?ask=true";
   private static final String ANSWER = "&columns=name,seat,status:tak=yes%%7Cnie=no";
 
   private GuestQuestions() {}
@@ -32,6 +33,11 @@ final class GuestQuestions {
                           seats.getFirst().label(),
                           run.unique("Guest"),
                           seats.getLast().label());
+              Fault.requireEqual(
+                  "a call without options asks, whatever was answered before",
+                  run.changeUnless("LIST_FAULTY", event.workspace.owner(), PLAIN, list, event.key)
+                      .isPresent(),
+                  false);
               run.changeUnless(rejections, event.workspace.owner(), route, list, event.key)
                   .ifPresent(
                       imported -> {

@@ -145,12 +145,20 @@ public record Buyer(
   }
 
   public Buyer withContact(String otherName, String otherMail) {
+    return copyWith(otherName, otherMail, language);
+  }
+
+  public Buyer withLanguage(String otherLanguage) {
+    return copyWith(name, mail, otherLanguage);
+  }
+
+  private Buyer copyWith(String otherName, String otherMail, String otherLanguage) {
     return new Buyer(
         event,
         order,
         otherName,
         otherMail,
-        language,
+        otherLanguage,
         bought,
         mails,
         unconfirmed,

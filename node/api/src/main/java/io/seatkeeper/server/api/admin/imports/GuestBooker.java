@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
-import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.OrderCommand.StartPurchase;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.Selection;
@@ -17,10 +17,11 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.imports.ImportedOrders.ImportedOrder;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
@@ -124,27 +125,39 @@ final class GuestBooker {
   }
 
   /**
+   * The caller's choices for new orders.
+   *
+   * @param mails whether to email their tickets
+   * @param language for parties that have none
+   * @param maxHoldMillis the event's maximum hold duration
+   */
+  record Options(boolean mails, String language, long maxHoldMillis) {}
+
+  /**
    * Books a missing party.
    *
-   * @param mails whether to email its tickets
-   * @param maxHoldMillis the event's maximum hold duration
    * @return the rejection; null on success
    */
-  @Nullable Problem book(
-      EventMetadata metadata, PartyOrder listed, boolean mails, long maxHoldMillis)
+  @Nullable Problem book(EventMetadata metadata, PartyOrder listed, Options options)
       throws InterruptedException {
-    String reference = listed.naming().reference();
     Refused refused =
         listed.state() == null
-            ? holdAndOpenOrder(metadata, listed, Math.min(HOLD_MILLIS, maxHoldMillis))
+            ? holdAndOpenOrder(metadata, listed, Math.min(HOLD_MILLIS, options.maxHoldMillis))
             : null;
     if (refused != null) {
       return Problem.of(refused);
     }
     // Store the buyer first, because the confirmation triggers the email.
-    storeBuyer(metadata, listed, mails);
+    storeBuyer(metadata, listed, options);
+    return rejectionOf(
+        () -> operations.confirm(orders.find(metadata, listed.naming().reference()), "", null));
+  }
+
+  /** The engine's rejection concerns one order. Any other failure interrupts the import. */
+  private static @Nullable Problem rejectionOf(CommandDispatcher.Attempt<Reply> step)
+      throws InterruptedException {
     try {
-      operations.confirm(orders.find(metadata, reference), "", null);
+      var _ = step.run();
       return null;
     } catch (ProblemException e) {
       if (e.problem().number() == null) {
@@ -161,49 +174,50 @@ final class GuestBooker {
     SortedMap<Integer, Integer> wanted = party.quantityByObject();
     int[] objects = wanted.keySet().stream().mapToInt(Integer::intValue).toArray();
     int[] quantities = wanted.values().stream().mapToInt(Integer::intValue).toArray();
-    Refused refused =
-        trySubmit(
-            metadata,
-            at ->
-                new HoldObjects(
-                    new TokenLease(
-                        token, at.workspace(), at.shard().minLogMillis() + holdMillis, ""),
-                    List.of(Selection.withQuantities(at.number(), objects, quantities)),
-                    ChannelAccess.EVERY));
-    return refused != null
-        ? refused
-        : trySubmit(
-            metadata,
-            at ->
-                new OpenOrder(
-                    at.number(),
-                    listed.naming().reference(),
-                    token,
-                    party.orderItems(at.number()),
-                    at.shard().minLogMillis() + holdMillis,
-                    listed.naming().idempotencyId(),
-                    Caller.ORGANISER,
-                    ExternallyPaidOrders.CODE,
-                    true,
-                    new ShopNote(party.reference(), "", "")));
+    Function<EventMetadata, HoldObjects> hold =
+        at ->
+            new HoldObjects(
+                new TokenLease(token, at.workspace(), at.shard().minLogMillis() + holdMillis, ""),
+                List.of(Selection.withQuantities(at.number(), objects, quantities)),
+                ChannelAccess.EVERY);
+    Function<EventMetadata, OpenOrder> open =
+        at ->
+            new OpenOrder(
+                at.number(),
+                listed.naming().reference(),
+                token,
+                party.orderItems(at.number()),
+                at.shard().minLogMillis() + holdMillis,
+                listed.naming().idempotencyId(),
+                Caller.ORGANISER,
+                ExternallyPaidOrders.CODE,
+                true,
+                new ShopNote(party.reference(), "", ""));
+    // An interruption between two commands leaves a hold that blocks the resumed import.
+    if (VersionedFeature.PURCHASES.isEnabledAt(
+        metadata.shard().read(ShardView::behaviourVersion))) {
+      return trySubmit(metadata, at -> new StartPurchase(hold.apply(at), open.apply(at), ""));
+    }
+    Refused refused = trySubmit(metadata, hold);
+    return refused != null ? refused : trySubmit(metadata, open);
   }
 
   private @Nullable Refused trySubmit(
-      EventMetadata metadata, Function<EventMetadata, Command> command)
+      EventMetadata metadata, Function<EventMetadata, ? extends Command> command)
       throws InterruptedException {
     Reply reply =
         allowRejection(() -> dispatcher.submit(metadata, at -> Request.unkeyed(command.apply(at))));
     return reply.outcome() instanceof Refused refused ? refused : null;
   }
 
-  private void storeBuyer(EventMetadata metadata, PartyOrder listed, boolean mails)
+  private void storeBuyer(EventMetadata metadata, PartyOrder listed, Options options)
       throws InterruptedException {
     GuestParty party = listed.party();
     if (party.name().isEmpty() && party.mail().isEmpty()) {
       return;
     }
     List<BuyerMail> before =
-        mails || party.mail().isEmpty()
+        options.mails || party.mail().isEmpty()
             ? List.of()
             : List.of(NotificationService.heldBackMarker(time.instant()));
     personalData.saveBuyer(
@@ -216,7 +230,7 @@ final class GuestBooker {
             listed.naming().reference(),
             party.name(),
             party.mail(),
-            party.language(),
+            party.language().isEmpty() ? options.language : party.language(),
             true,
             before,
             false,
@@ -225,14 +239,26 @@ final class GuestBooker {
             null));
   }
 
-  /** Removes the places of an existing order that the list no longer has. */
-  void removeUnlistedPlaces(EventMetadata event, ImportedOrder imported)
+  /**
+   * Gives an existing order the places and ticket types of the list.
+   *
+   * @return the rejection; null on success
+   */
+  @Nullable Problem correct(EventMetadata event, ImportedOrder imported)
       throws InterruptedException {
-    List<OrderItem> places =
-        imported.unclaimed.entrySet().stream()
-            .map(each -> new OrderItem(event.number(), each.getKey(), each.getValue(), ""))
-            .toList();
-    var _ = operations.removePlaces(orders.find(event, imported.order.reference()), places);
+    for (ImportedOrder.Correction each : imported.corrections()) {
+      OrderService.LoadedOrder order = orders.find(event, imported.order.reference());
+      Problem rejection =
+          rejectionOf(
+              () ->
+                  each.taken().isEmpty()
+                      ? operations.removePlaces(order, each.returned())
+                      : operations.exchangeFreeTickets(order, each.returned(), each.taken()));
+      if (rejection != null) {
+        return rejection;
+      }
+    }
+    return null;
   }
 
   /** A new address has had no tickets yet, and gets them on request or with a reissue. */

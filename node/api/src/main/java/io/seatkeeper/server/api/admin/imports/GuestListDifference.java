@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.admin.imports;
 
 import io.seatkeeper.server.api.admin.imports.GuestBooker.PartyOrder;
 import io.seatkeeper.server.api.admin.imports.GuestParty.Place;
-import io.seatkeeper.server.api.admin.imports.ImportedOrders.ImportedOrder;
 import io.seatkeeper.server.api.admin.lists.ListImportReport;
 import io.seatkeeper.server.api.admin.lists.UploadedSpreadsheetRows;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -32,10 +31,10 @@ final class GuestListDifference {
   /** New orders, and those that an interrupted import left open. */
   final List<PartyOrder> missing = new ArrayList<>();
 
-  /** Existing orders that are to lose their unclaimed places. */
-  final Set<ImportedOrder> reduced = new LinkedHashSet<>();
+  /** Existing orders that are to lose their unclaimed places, or to get other ticket types. */
+  final Set<ImportedOrder> corrected = new LinkedHashSet<>();
 
-  /** The buyers of existing orders that get another name or address. */
+  /** The buyers of existing orders that get another name, address or language. */
   final Map<ImportedOrder, Buyer> renamed = new LinkedHashMap<>();
 
   /** The old barcodes of the places that existing orders have. */
@@ -65,6 +64,7 @@ final class GuestListDifference {
   private static final class Entry {
     private final GuestParty party;
     private final Set<ImportedOrder> orders = new LinkedHashSet<>();
+    private final List<ImportedOrder> cancelledByImport = new ArrayList<>();
     private List<Place> open;
 
     Entry(GuestParty party) {
@@ -116,8 +116,7 @@ final class GuestListDifference {
             .filter(
                 each ->
                     each.party == null
-                        && entry.open.stream()
-                            .anyMatch(place -> each.unclaimed.containsKey(place.object())))
+                        && entry.open.stream().anyMatch(place -> each.hasUnclaimed(place.object())))
             .limit(1)
             .toList();
   }
@@ -133,9 +132,7 @@ final class GuestListDifference {
               .anyMatch(
                   each ->
                       entry.open.stream()
-                          .anyMatch(
-                              place ->
-                                  !isArea(place) && each.unclaimed.containsKey(place.object())));
+                          .anyMatch(place -> !isArea(place) && each.hasUnclaimed(place.object())));
       if (sameSeat || options.similar.equals("same")) {
         confirmedSame.addAll(sameSeat ? List.of() : similar);
         claimPlaces(entry, similar);
@@ -163,11 +160,14 @@ final class GuestListDifference {
   private void claimPlaces(Entry entry, List<ImportedOrder> orders) {
     List<ImportedOrder> sorted =
         orders.stream().sorted(Comparator.comparing(each -> !each.isBooked())).toList();
-    for (boolean ofReturned : List.of(false, true)) {
+    sorted.stream()
+        .filter(ImportedOrder::isCancelledByImport)
+        .forEach(entry.cancelledByImport::add);
+    for (ImportedOrder.Claim claim : ImportedOrder.Claim.values()) {
       for (ImportedOrder order : sorted) {
         List<Place> open = new ArrayList<>();
         for (Place place : entry.open) {
-          int had = order.claimPlaces(place.object(), place.quantity(), ofReturned);
+          int had = order.claim(place, claim);
           barcodes.addAll(barcodesOf(order.order.reference(), place.slice(0, had)));
           if (had < place.quantity()) {
             open.add(place.slice(had, place.quantity()));
@@ -191,11 +191,22 @@ final class GuestListDifference {
   }
 
   /**
-   * More people in an area may be a second list or a corrected one, so they need {@code update}.
+   * More people in an area may be a second list or a corrected one, and a place that an import has
+   * removed may be in an outdated list, so both need {@code update}.
    */
   private void planBookings(Entry entry) {
     List<Place> places = new ArrayList<>();
     for (Place place : entry.open) {
+      ImportedOrder former =
+          Stream.concat(entry.orders.stream(), entry.cancelledByImport.stream())
+              .filter(each -> each.hasLostToImport(place.object()))
+              .findFirst()
+              .orElse(null);
+      if (former != null && !options.updates) {
+        former.party = Objects.requireNonNullElse(former.party, entry.party);
+        outdated.add(former);
+        continue;
+      }
       ImportedOrder sameArea =
           !isArea(place) || entry.party.quantity() > options.maxPeople
               ? null
@@ -227,15 +238,17 @@ final class GuestListDifference {
     if (!order.isBooked()) {
       return;
     }
-    if (!order.unclaimed.isEmpty() && !order.isEditedHere) {
-      (options.updates ? reduced : outdated).add(order);
+    if (!order.corrections().isEmpty() && !order.isEditedHere) {
+      (options.updates ? corrected : outdated).add(order);
     }
     if (order.buyer != null && !party.places().isEmpty()) {
       Buyer before = order.buyer.buyer();
       Buyer listed =
-          before.withContact(
-              party.name().isEmpty() ? before.name() : party.name(),
-              party.mail().isEmpty() ? before.mail() : party.mail());
+          before
+              .withContact(
+                  party.name().isEmpty() ? before.name() : party.name(),
+                  party.mail().isEmpty() ? before.mail() : party.mail())
+              .withLanguage(party.language().isEmpty() ? before.language() : party.language());
       Buyer completed =
           before.withContact(
               before.name().isEmpty() ? party.name() : before.name(),
@@ -257,7 +270,7 @@ final class GuestListDifference {
 
   int changedCount() {
     return (int)
-        Stream.of(reduced, renamed.keySet(), enlarged)
+        Stream.of(corrected, renamed.keySet(), enlarged)
             .flatMap(Collection::stream)
             .distinct()
             .count();
@@ -269,21 +282,37 @@ final class GuestListDifference {
 
   void addNotes(ListImportReport report) {
     List<ImportedOrder> known = matchedOrders();
+    long booked = known.stream().filter(ImportedOrder::isBooked).count();
+    if (!missing.isEmpty()
+        && (booked > 0 || missing.stream().anyMatch(each -> each.state() != null))) {
+      report.addNote(
+          "An earlier import booked %d of this list's orders. This one resumes with the other %d."
+              .formatted(booked, missing.size()));
+    }
     noteOrders(
         report,
         outdated.stream(),
-        "These orders already exist with other places, names or addresses and were not changed");
+        "These orders already exist with other places, ticket types or buyers and were not"
+            + " changed");
     noteOrders(
-        report, reduced.stream(), "These orders lose the places that the list no longer has");
+        report,
+        corrected.stream().filter(each -> !each.unclaimed.isEmpty()),
+        "These orders lose the places that the list no longer has");
     noteOrders(
-        report, renamed.keySet().stream(), "These orders get the name or address from the list");
+        report,
+        corrected.stream().filter(ImportedOrder::hasOtherTypes),
+        "These orders get the ticket types from the list");
+    noteOrders(
+        report,
+        renamed.keySet().stream(),
+        "These orders get the name, address or language from the list");
     noteOrders(
         report,
         known.stream().filter(each -> each.isBooked() && each.isEditedHere),
         "These orders were changed here and stay as they are");
     noteOrders(
         report,
-        known.stream().filter(each -> !each.isBooked()),
+        known.stream().filter(each -> !each.isBooked() && !each.isCancelledByImport()),
         "These orders were cancelled here and are not booked again");
     ExampleCollector absent = new ExampleCollector();
     imported.all().stream()

@@ -5,12 +5,14 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.command.EventSettings;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.imports.GuestBooker.PartyOrder;
-import io.seatkeeper.server.api.admin.imports.ImportedOrders.ImportedOrder;
 import io.seatkeeper.server.api.admin.lists.ListImportBodies.BroughtGuests;
 import io.seatkeeper.server.api.admin.lists.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.api.admin.lists.ListImportReport;
@@ -19,6 +21,7 @@ import io.seatkeeper.server.api.admin.lists.UploadedSheet;
 import io.seatkeeper.server.api.admin.lists.UploadedSpreadsheetRows;
 import io.seatkeeper.server.api.inventory.charts.ImportAnswerStore;
 import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
+import io.seatkeeper.server.api.inventory.charts.ImportLimiter.Permit;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -30,7 +33,6 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
-import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.columns.ColumnReview;
@@ -38,6 +40,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.question.OpenQuestion;
 import io.seatkeeper.server.question.RememberedAnswers;
@@ -48,34 +51,26 @@ import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imports a list of buyers and guests and books their seats. If any row has an error, nothing is
- * booked.
+ * Imports a list of buyers and guests and books their seats. If any row has an error, or the orders
+ * do not fit into the heap, nothing is booked.
  */
 final class GuestListImportEndpoint {
   private static final String MAILS = "mails";
   private static final String LANGUAGE = "language";
   private static final String UPDATE = "update";
   private static final String BARCODES = "barcodes";
-
-  /** The number of orders in flight, so that the log can batch them into one entry. */
-  private static final int MAX_IN_FLIGHT = 256;
 
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
@@ -87,6 +82,10 @@ final class GuestListImportEndpoint {
   private final NotificationService notifications;
   private final ImportLimiter importLimiter;
   private final ImportAnswerStore answers;
+  private final GuestRemovalStore removals;
+
+  /** The imports that are being booked on this node, by workspace and event. */
+  private final Map<String, CountDownLatch> running = new ConcurrentHashMap<>();
 
   GuestListImportEndpoint(
       Shard catalogue,
@@ -101,7 +100,8 @@ final class GuestListImportEndpoint {
       OrderReissuer reissuer,
       ImportedBarcodeStore barcodes,
       ImportLimiter importLimiter,
-      ImportAnswerStore answers) {
+      ImportAnswerStore answers,
+      GuestRemovalStore removals) {
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
@@ -109,6 +109,7 @@ final class GuestListImportEndpoint {
     this.barcodes = barcodes;
     this.importLimiter = importLimiter;
     this.answers = answers;
+    this.removals = removals;
     this.booker =
         new GuestBooker(
             personalData, dispatcher, time, orders, operations, retention, notifications, reissuer);
@@ -120,7 +121,7 @@ final class GuestListImportEndpoint {
         .query(LANGUAGE, GuestShowFilter.OPTION)
         .booleanQuery(UPDATE, BARCODES)
         .query(UnpaidRule.OPTION, GuestListDifference.SIMILAR, ColumnReview.OPTION)
-        .booleanQuery(UploadedSpreadsheetRows.ASK)
+        .booleanQuery(SeatListQuery.ASK)
         .query(UploadedSheet.SHEET, UploadedSheet.ENCODING)
         .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
         .returning(200, BroughtGuests.class)
@@ -134,88 +135,111 @@ final class GuestListImportEndpoint {
       @Nullable List<OpenQuestion> openQuestions,
       List<RememberedAnswers> answers) {}
 
+  /**
+   * Imports into one event take turns, so that the retry of a list that is still being booked finds
+   * all of its orders.
+   */
   private ApiResponse importList(Exchange exchange)
       throws InterruptedException, ExecutionException {
     EventMetadata event = events.find(exchange);
-    boolean checks = SeatListQuery.parseFlag(exchange, UploadedSpreadsheetRows.CHECK, false);
-    boolean mails = SeatListQuery.parseFlag(exchange, MAILS, false);
-    if (mails) {
+    if (SeatListQuery.parseFlag(exchange, UploadedSpreadsheetRows.CHECK, false)) {
+      return importList(exchange, event, true);
+    }
+    String name = event.workspace() + "/" + event.key();
+    CountDownLatch own = new CountDownLatch(1);
+    for (CountDownLatch other = running.putIfAbsent(name, own);
+        other != null;
+        other = running.putIfAbsent(name, own)) {
+      other.await();
+    }
+    try {
+      return importList(exchange, event, false);
+    } finally {
+      running.remove(name);
+      own.countDown();
+    }
+  }
+
+  private ApiResponse importList(Exchange exchange, EventMetadata event, boolean checks)
+      throws InterruptedException, ExecutionException {
+    EventSettings settings = event.read((_, seen) -> seen.settings());
+    GuestBooker.Options options =
+        new GuestBooker.Options(
+            SeatListQuery.parseFlag(exchange, MAILS, false),
+            parseLanguage(exchange),
+            settings.maxHoldMillis());
+    if (options.mails()) {
       notifications.requireMailServer();
     }
     CommandDispatcher.catchUp(List.of(event.shard(), catalogue), CATCH_UP);
     personalData.catchUp(event.workspace());
     ListImportReport report = new ListImportReport();
-    EventSettings settings = event.read((_, seen) -> seen.settings());
-    ValidatedList checked =
-        importLimiter.readTable(
-            exchange.body().uncompressedSize(),
-            () -> validateList(exchange, event, settings, report));
-    GuestListDifference difference = checked.difference;
-    List<ImportedOrder> unsent =
-        difference.matchedOrders().stream()
-            .filter(each -> mails && awaitsTickets(difference, each))
-            .toList();
-    Map<PartyOrder, Problem> failed = Collections.synchronizedMap(new IdentityHashMap<>());
-    if (!checks) {
-      runConcurrently(difference.reduced, each -> booker.removeUnlistedPlaces(event, each));
-      runConcurrently(
-          List.copyOf(difference.renamed.entrySet()),
-          each -> booker.updateBuyer(event, each.getKey(), each.getValue()));
-      runConcurrently(
-          difference.missing,
-          each -> {
-            Problem refused = booker.book(event, each, mails, settings.maxHoldMillis());
-            if (refused != null) {
-              failed.put(each, refused);
-            }
-          });
+    try (Permit permit = importLimiter.acquireForTable(exchange.body().uncompressedSize())) {
+      ValidatedList checked =
+          permit.parse(() -> validateList(exchange, event, settings, permit, report));
+      GuestListDifference difference = checked.difference;
+      List<ImportedOrder> unsent =
+          difference.matchedOrders().stream()
+              .filter(each -> options.mails() && awaitsTickets(difference, each))
+              .toList();
+      GuestImportRun run = new GuestImportRun(event, booker, difference);
+      if (!checks) {
+        apply(event, checked, run, options, unsent);
+      }
+      difference.addNotes(report);
+      run.noteFailures(report);
+      List<PartyOrder> booked = run.booked();
+      long mailed =
+          booked.stream().filter(each -> options.mails() && !each.party().mail().isEmpty()).count();
+      return ApiResponse.json(
+          200,
+          new BroughtGuests(
+              booked.size(),
+              booked.stream().mapToInt(each -> each.party().quantity()).sum(),
+              difference.matchedOrders().size(),
+              (int) mailed + unsent.size(),
+              run.failedCount(),
+              report.notes(),
+              run.changedCount(),
+              difference.outdatedCount(),
+              barcodesOf(difference, booked).size(),
+              checked.preview,
+              checked.openQuestions));
     }
-    List<PartyOrder> booked =
-        difference.missing.stream().filter(each -> !failed.containsKey(each)).toList();
-    List<ImportedBarcodeStore.BarcodeRequest> wanted = new ArrayList<>(difference.barcodes);
-    booked.forEach(
-        each ->
-            each.party()
-                .places()
-                .forEach(
-                    place ->
-                        wanted.addAll(
-                            GuestListDifference.barcodesOf(each.naming().reference(), place))));
-    if (!checks) {
-      barcodes.update(event, wanted, checked.endedBarcodes);
-      runConcurrently(unsent, each -> booker.sendTickets(event, each));
-      answers.remember(event.workspace(), checked.answers);
+  }
+
+  private void apply(
+      EventMetadata event,
+      ValidatedList checked,
+      GuestImportRun run,
+      GuestBooker.Options options,
+      List<ImportedOrder> unsent)
+      throws InterruptedException {
+    try {
+      removals.store(
+          event,
+          checked.difference.corrected.stream()
+              .collect(
+                  Collectors.toMap(
+                      each -> each.order.reference(), ImportedOrder::removalsAfterCorrections)));
+      run.changeAndBook(options);
+      barcodes.update(event, barcodesOf(checked.difference, run.booked()), checked.endedBarcodes);
+      run.sendTickets(unsent);
+    } catch (ExecutionException | ProblemException e) {
+      throw run.interruptedBy(e);
     }
-    difference.addNotes(report);
-    ExampleCollector refused = new ExampleCollector();
-    difference.missing.stream()
-        .filter(failed::containsKey)
-        .forEach(
-            each ->
-                refused.add(
-                    () ->
-                        "line "
-                            + each.party().line()
-                            + " ("
-                            + Objects.requireNonNull(failed.get(each)).title()
-                            + ")"));
-    refused.report(
-        report::addNote, "These orders were not booked; import the list again to see why");
-    long mailed = booked.stream().filter(each -> mails && !each.party().mail().isEmpty()).count();
-    return ApiResponse.json(
-        200,
-        new BroughtGuests(
-            booked.size(),
-            booked.stream().mapToInt(each -> each.party().quantity()).sum(),
-            difference.matchedOrders().size(),
-            (int) mailed + unsent.size(),
-            failed.size(),
-            report.notes(),
-            difference.changedCount(),
-            difference.outdatedCount(),
-            wanted.size(),
-            checked.preview,
-            checked.openQuestions));
+    answers.remember(event.workspace(), checked.answers);
+  }
+
+  private static List<ImportedBarcodeStore.BarcodeRequest> barcodesOf(
+      GuestListDifference difference, List<PartyOrder> booked) {
+    List<ImportedBarcodeStore.BarcodeRequest> all = new ArrayList<>(difference.barcodes);
+    for (PartyOrder each : booked) {
+      for (GuestParty.Place place : each.party().places()) {
+        all.addAll(GuestListDifference.barcodesOf(each.naming().reference(), place));
+      }
+    }
+    return all;
   }
 
   /** Whether an order keeps tickets that have not been sent to its address. */
@@ -224,17 +248,23 @@ final class GuestListImportEndpoint {
     return order.isBooked()
         && order.buyer != null
         && !Objects.requireNonNull(order.party).places().isEmpty()
-        && !(difference.reduced.contains(order) && order.isUnclaimed())
+        && !(difference.corrected.contains(order) && order.isUnclaimed())
         && NotificationService.areTicketsHeldBack(
             renamed == null ? order.buyer.buyer() : booker.updatedBuyer(order, renamed));
   }
 
   private ValidatedList validateList(
-      Exchange exchange, EventMetadata event, EventSettings settings, ListImportReport report) {
+      Exchange exchange,
+      EventMetadata event,
+      EventSettings settings,
+      Permit permit,
+      ListImportReport report) {
     boolean keepsBarcodes = SeatListQuery.parseFlag(exchange, BARCODES, false);
     if (keepsBarcodes) {
       CommandVersionGuard.requireFeature(catalogue, VersionedFeature.IMPORTED_BARCODES);
     }
+    List<OrderView> earlier = ImportedOrders.listOrders(event);
+    GuestImportMemory memory = new GuestImportMemory(permit, earlier.size());
     UploadedSpreadsheetRows list =
         new UploadedSpreadsheetRows(
             exchange,
@@ -242,39 +272,42 @@ final class GuestListImportEndpoint {
                 GuestListReader.FORM,
                 new GuestColumnHints(event, keepsBarcodes),
                 answers.of(event.workspace()),
-                parseChoice(exchange, UnpaidRule.OPTION, UnpaidRule.BOOK, UnpaidRule.SKIP)),
+                parseChoice(exchange, UnpaidRule.OPTION, UnpaidRule.BOOK, UnpaidRule.SKIP),
+                memory::reserveForRows),
             report);
+    ImportedOrders imported = new ImportedOrders(event, earlier, personalData, removals);
     GuestListReader.Result read =
         new GuestListReader(
                 list,
                 event,
                 new GuestListReader.Options(
                     SeatListQuery.queryOrEmpty(exchange, GuestShowFilter.OPTION),
-                    parseLanguage(exchange),
-                    keepsBarcodes),
+                    keepsBarcodes,
+                    memory::reserveForPlaces),
                 report)
-            .read();
+            .read(imported);
     int maxPerOrder = Math.min(Limits.OBJECTS_PER_COMMAND, settings.objectsPerToken());
     GuestListDifference difference =
         new GuestListDifference(
             event,
             booker,
-            new ImportedOrders(event, personalData),
+            imported,
             new GuestListDifference.Options(
                 SeatListQuery.parseFlag(exchange, UPDATE, false),
                 parseChoice(exchange, GuestListDifference.SIMILAR, "same", "new"),
                 maxPerOrder));
     difference.compare(read.parties(), list);
     Map<Integer, Integer> wanted = new HashMap<>();
-    difference.reduced.forEach(
+    difference.corrected.forEach(
         order ->
             order.unclaimed.forEach(
-                (object, people) -> wanted.merge(object, -people, Integer::sum)));
+                line -> wanted.merge(line.object(), -line.quantity(), Integer::sum)));
     difference.missing.stream()
         .filter(each -> each.state() == null)
         .flatMap(each -> each.party().places().stream())
         .forEach(place -> requireFree(event, place, wanted, report));
     report.requireNoErrors();
+    requireRoom(event, difference.missing, memory);
     ExampleCollector large = new ExampleCollector();
     read.parties().stream()
         .filter(party -> party.quantity() > maxPerOrder)
@@ -290,6 +323,15 @@ final class GuestListImportEndpoint {
         list.preview(report),
         list.openQuestions(),
         list.toRemember(read.doubtfulStatuses()));
+  }
+
+  private static void requireRoom(
+      EventMetadata event, List<PartyOrder> orders, GuestImportMemory memory) {
+    if (event.shard().read(ShardView::orderCount) + orders.size() > Limits.ORDERS) {
+      throw Problem.of(Rejection.TOO_MUCH_STATE, "orders").toException();
+    }
+    memory.reserveForOrders(
+        orders.size(), orders.stream().mapToLong(each -> each.party().places().size()).sum());
   }
 
   private static String parseChoice(Exchange exchange, String option, String one, String other) {
@@ -353,36 +395,5 @@ final class GuestListImportEndpoint {
           "Someone is holding this place right now. Pause the sale and try again in a few minutes.";
       default -> "This place is already booked. Choose another, or cancel that order.";
     };
-  }
-
-  @FunctionalInterface
-  private interface Step<T> {
-    void run(T item) throws InterruptedException;
-  }
-
-  /** Runs the steps under the caller's API key. The first failure stops the rest. */
-  private static <T> void runConcurrently(Collection<T> all, Step<T> step)
-      throws InterruptedException, ExecutionException {
-    String acting = CurrentApiKey.name();
-    Queue<T> left = new ConcurrentLinkedQueue<>(all);
-    Callable<Boolean> worker =
-        () -> {
-          try {
-            for (T next = left.poll(); next != null; next = left.poll()) {
-              step.run(next);
-            }
-            return true;
-          } finally {
-            left.clear();
-          }
-        };
-    List<FutureTask<Boolean>> tasks =
-        Stream.generate(() -> new FutureTask<>(worker))
-            .limit(Math.min(MAX_IN_FLIGHT, all.size()))
-            .toList();
-    tasks.forEach(task -> Thread.startVirtualThread(() -> CurrentApiKey.runAs(acting, task)));
-    for (FutureTask<Boolean> task : tasks) {
-      task.get();
-    }
   }
 }

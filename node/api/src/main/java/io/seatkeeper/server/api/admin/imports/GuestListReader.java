@@ -46,6 +46,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -101,15 +102,16 @@ final class GuestListReader {
   private final ExampleCollector inherited = new ExampleCollector();
   private final ExampleCollector ignoredContacts = new ExampleCollector();
   private final Set<String> endedBarcodes = new HashSet<>();
+  private final Set<String> withOnlyEndedRows = new HashSet<>();
   private @Nullable GuestParty previousParty;
 
   /**
    * The caller's choices.
    *
    * @param show as the list calls it; may be empty where it has only one
-   * @param language for rows that have none
+   * @param onPlaces gets the number of seats so far, and may reject the list
    */
-  record Options(String show, String language, boolean keepsBarcodes) {}
+  record Options(String show, boolean keepsBarcodes, IntConsumer onPlaces) {}
 
   /**
    * The contents of a guest list.
@@ -130,10 +132,10 @@ final class GuestListReader {
     this.list = upload.cells;
     this.options = options;
     this.report = report;
-    this.places = new GuestPlaceReader(upload.quantities, event, options.keepsBarcodes, report);
+    this.places = new GuestPlaceReader(upload, event, options, report);
   }
 
-  Result read() {
+  Result read(ImportedOrders imported) {
     if (list.lines().isEmpty()) {
       throw ListImportReport.rejection(
           "", ImportError.Code.MISSING_FIELD, "The list has no rows below its headers.", null);
@@ -141,7 +143,8 @@ final class GuestListReader {
     List<SheetRow> rows = GuestShowFilter.select(upload, rowsWithoutTotals(), options.show, report);
     List<String> doubtful = requireClearStatuses(rows);
     rows.forEach(this::readRow);
-    cancelledRows.report(report::addNote, "Skipped because they were cancelled");
+    places.chooseMissingSeats(imported);
+    cancelledRows.report(report::addNote, "Skipped because their status gives them no ticket");
     skipped.report(report::addNote, "Skipped because their status is not paid");
     byAnswer.report(report::addNote, "Skipped because of your answer about their status");
     withoutTickets.report(report::addNote, "Skipped because their quantity is 0");
@@ -246,7 +249,9 @@ final class GuestListReader {
           row, name, ended.isEmpty() ? "Not paid: " + ExampleCollector.truncate(status) : ended);
       if (namesPerson && !ended.isEmpty()) {
         GuestParty party = parseParty(row, name);
-        parties.putIfAbsent(party.key(), party);
+        if (parties.putIfAbsent(party.key(), party) == null) {
+          withOnlyEndedRows.add(party.key());
+        }
         endedBarcodes.addAll(GuestPlaceReader.splitBarcodes(list.cell(row, BARCODE)));
       }
       previousParty = null;
@@ -283,7 +288,7 @@ final class GuestListReader {
         row.number(),
         name,
         mail,
-        language(row),
+        parseLanguage(list.cell(row, LANGUAGE)),
         DateCorruptedRange.displayText(list.cell(row, ORDER)),
         new ArrayList<>());
   }
@@ -312,17 +317,13 @@ final class GuestListReader {
       addError(row, name, ImportError.Code.BAD_VALUE, spoiled);
     }
     GuestParty party =
-        parties.merge(own.key(), own, (first, _) -> first.places().isEmpty() ? own : first);
+        parties.merge(
+            own.key(), own, (first, _) -> withOnlyEndedRows.remove(first.key()) ? own : first);
     if (!(name.isEmpty() || name.equalsIgnoreCase(party.name()))
         || !(mail.isEmpty() || mail.equalsIgnoreCase(party.mail()))) {
       ignoredContacts.add(() -> "line " + row.number());
     }
     return party;
-  }
-
-  private String language(SheetRow row) {
-    String its = parseLanguage(list.cell(row, LANGUAGE));
-    return its.isEmpty() ? options.language : its;
   }
 
   /**

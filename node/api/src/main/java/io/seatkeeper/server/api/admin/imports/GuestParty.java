@@ -13,6 +13,7 @@ import java.util.TreeMap;
  * The people in an imported list who share one order.
  *
  * @param line the first that has them
+ * @param language empty if their row has none
  * @param reference what the other system calls their order; empty for nothing
  */
 record GuestParty(
@@ -21,15 +22,23 @@ record GuestParty(
    * A seat, or room for some people in an area.
    *
    * @param ticketType empty where all is free
+   * @param namesType whether the list says so; otherwise it is the category's first type
    * @param barcodes one for each person, or none
    */
-  record Place(int line, int object, int quantity, String ticketType, List<String> barcodes) {
+  record Place(
+      int line,
+      int object,
+      int quantity,
+      String ticketType,
+      boolean namesType,
+      List<String> barcodes) {
     Place slice(int from, int to) {
       return new Place(
           line,
           object,
           to - from,
           ticketType,
+          namesType,
           barcodes.isEmpty() ? barcodes : barcodes.subList(from, to));
     }
   }

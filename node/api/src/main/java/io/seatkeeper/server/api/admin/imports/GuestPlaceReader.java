@@ -19,6 +19,7 @@ import io.seatkeeper.server.api.admin.lists.ListCells;
 import io.seatkeeper.server.api.admin.lists.ListImportReport;
 import io.seatkeeper.server.api.admin.lists.QuantityColumns;
 import io.seatkeeper.server.api.admin.lists.QuantityColumns.Share;
+import io.seatkeeper.server.api.admin.lists.UploadedSpreadsheetRows;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
@@ -28,6 +29,7 @@ import io.seatkeeper.server.cells.SeatRangeCell;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.columns.CellWords;
+import io.seatkeeper.server.question.SeatListImportQuestion;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -39,6 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -58,23 +61,43 @@ final class GuestPlaceReader {
   private final Map<String, GuestParty> barcodeOwners = new HashMap<>();
   private final Set<String> unknownTypes = new LinkedHashSet<>();
   private final Map<String, Optional<Prices.TicketType>> typesOfHeadings = new HashMap<>();
+  private final UploadedSpreadsheetRows upload;
+  private final IntConsumer onPlaces;
+  private final GuestSeatChooser chooser;
+
+  /** In a list that names some seats, a row without one is a mistake. */
+  private final boolean choosesSeats;
+
+  private final boolean namesNoPlaces;
+  private final List<UnseatedRow> unseated = new ArrayList<>();
   private final long maxPeople;
   private long people;
 
+  /**
+   * @param scope its table, row or section; empty for the whole venue
+   */
+  private record UnseatedRow(SheetRow row, GuestParty party, String scope, int quantity) {}
+
   GuestPlaceReader(
-      QuantityColumns quantities,
+      UploadedSpreadsheetRows upload,
       EventMetadata event,
-      boolean keepsBarcodes,
+      GuestListReader.Options options,
       ListImportReport report) {
-    this.quantities = quantities;
-    this.list = quantities.list();
-    this.keepsBarcodes = keepsBarcodes;
+    this.upload = upload;
+    this.quantities = upload.quantities;
+    this.list = upload.cells;
+    this.keepsBarcodes = options.keepsBarcodes();
+    this.onPlaces = options.onPlaces();
     this.report = report;
     this.venue = event.venue();
     this.prices = PromoCodeStore.pricesOf(event);
     this.maxPeople = Math.min(2 * venue.totalCapacity() + 10_000, Limits.ORDERS);
     this.resolver =
         new SeatNameResolver(event, 4L * (venue.objectCount() + list.lines().size()) + 10_000);
+    this.chooser = new GuestSeatChooser(event, prices);
+    this.choosesSeats =
+        upload.asks && list.lines().stream().allMatch(row -> seatText(row).isEmpty());
+    this.namesNoPlaces = list.lines().stream().noneMatch(this::namesPlace);
   }
 
   boolean namesPlace(SheetRow row) {
@@ -135,6 +158,17 @@ final class GuestPlaceReader {
         ((list.cell(row, SECTION) + " " + list.cell(row, ROW)).strip() + " " + seats).strip();
     String spoiled = CorruptedCellDetector.describeCorruption(seats, "seat", true);
     List<Integer> objects = spoiled != null ? List.of() : findObjects(row);
+    if (objects.isEmpty()
+        && choosesSeats
+        && named.isEmpty() == namesNoPlaces
+        && chooser.hasSeatsIn(named)) {
+      upload.requireConfirmedColumns(
+          SeatListImportQuestion.Code.NO_SEATS,
+          "The list names no seats, so each party would get the first free ones.");
+      int quantity = readShares(row).stream().mapToInt(Share::quantity).sum();
+      unseated.add(new UnseatedRow(row, party, named, Math.max(1, quantity)));
+      return;
+    }
     if (objects.isEmpty()) {
       String unknown =
           named.isEmpty()
@@ -146,6 +180,36 @@ final class GuestPlaceReader {
       addError(row, named, ImportError.Code.PLACE_UNKNOWN, spoiled == null ? unknown : spoiled);
       return;
     }
+    addObjects(row, party, named, objects);
+  }
+
+  /** Seats the rows that name no seat. All parties first keep what earlier imports gave them. */
+  void chooseMissingSeats(ImportedOrders imported) {
+    List<List<Integer>> kept =
+        unseated.stream()
+            .map(each -> chooser.keep(each.scope, each.quantity, imported.objectsOf(each.party)))
+            .toList();
+    ExampleCollector chosen = new ExampleCollector();
+    for (int at = 0; at < unseated.size(); at++) {
+      UnseatedRow each = unseated.get(at);
+      List<Integer> seats = new ArrayList<>(kept.get(at));
+      seats.addAll(chooser.choose(each.scope, each.quantity - seats.size()));
+      if (seats.size() < each.quantity) {
+        addError(
+            each.row,
+            each.scope,
+            ImportError.Code.PLACE_TAKEN,
+            "Too few seats are free and have a price. Enter another table, row or section.");
+        continue;
+      }
+      addObjects(each.row, each.party, each.scope, seats);
+      chosen.add(
+          () -> "line " + each.row.number() + " (" + venue.object(seats.getFirst()).label() + ")");
+    }
+    chosen.report(report::addNote, "These rows name no seat, and got seats beginning with");
+  }
+
+  private void addObjects(SheetRow row, GuestParty party, String named, List<Integer> objects) {
     List<Share> shares = readShares(row);
     Integer count =
         shares.isEmpty() ? null : Integer.valueOf(shares.stream().mapToInt(Share::quantity).sum());
@@ -168,6 +232,7 @@ final class GuestPlaceReader {
     if (people > maxPeople) {
       throw SeatNameResolver.tooManySeats(row);
     }
+    onPlaces.accept(firstLines.size() + objects.size());
     Iterator<String> barcodes = readBarcodes(row, party, each * objects.size()).iterator();
     for (int at = 0; at < objects.size(); at++) {
       int object = objects.get(at);
@@ -186,8 +251,7 @@ final class GuestPlaceReader {
             Stream.generate(barcodes::next)
                 .limit(barcodes.hasNext() ? share.quantity() : 0)
                 .toList();
-        String type = ticketType(row, object, share.heading());
-        party.places().add(new GuestParty.Place(row.number(), object, share.quantity(), type, its));
+        party.places().add(placeOf(row, object, share, its));
       }
     }
   }
@@ -251,10 +315,9 @@ final class GuestPlaceReader {
     return codes.size() == 1 ? Collections.nCopies(tickets, codes.getFirst()) : codes;
   }
 
-  /**
-   * @param heading that of the quantity column; empty for none
-   */
-  private String ticketType(SheetRow row, int object, String heading) {
+  /** Finds the ticket type in the row, or in the heading of the share's quantity column. */
+  private GuestParty.Place placeOf(SheetRow row, int object, Share share, List<String> barcodes) {
+    String heading = share.heading();
     String category = venue.categories().get(venue.object(object).category()).key();
     List<Prices.TicketType> offered =
         prices.ticketTypes().stream()
@@ -269,7 +332,8 @@ final class GuestPlaceReader {
             : isByColumn && cell.isEmpty() ? heading : cell;
     Prices.TicketType type = new TicketTypeMatcher(offered).exact(given);
     if (type != null) {
-      return type.key();
+      return new GuestParty.Place(
+          row.number(), object, share.quantity(), type.key(), true, barcodes);
     }
     if (offered.isEmpty() && !prices.isFree()) {
       addError(
@@ -280,7 +344,8 @@ final class GuestPlaceReader {
     } else if (!given.isEmpty() && !prices.isFree()) {
       unknownTypes.add(given);
     }
-    return offered.isEmpty() ? "" : offered.getFirst().key();
+    String first = offered.isEmpty() ? "" : offered.getFirst().key();
+    return new GuestParty.Place(row.number(), object, share.quantity(), first, false, barcodes);
   }
 
   private Optional<Prices.TicketType> typeOf(String heading) {

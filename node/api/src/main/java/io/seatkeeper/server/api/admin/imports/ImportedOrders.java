@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.admin.imports;
 
-import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -9,6 +8,7 @@ import io.seatkeeper.server.text.NormalizedText;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,87 +28,38 @@ final class ImportedOrders {
   private final Map<String, List<ImportedOrder>> byName = new HashMap<>();
   private final Map<String, List<ImportedOrder>> byMail = new HashMap<>();
 
-  /** An order, with the places that no row has claimed yet. */
-  static final class ImportedOrder {
-    final OrderView order;
-
-    /** Null once the buyer was erased. */
-    final PersonalDataStore.@Nullable StoredBuyer buyer;
-
-    final Map<Integer, Integer> unclaimed = new HashMap<>();
-
-    /** Places that staff have removed or exchanged, which a list does not book again. */
-    private final Map<Integer, Integer> returned = new HashMap<>();
-
-    /** The first party that it belongs to; null while the list has none. */
-    @Nullable GuestParty party;
-
-    boolean isEditedHere;
-
-    private final String name;
-    private final String mail;
-
-    private ImportedOrder(
-        OrderView order, int event, PersonalDataStore.@Nullable StoredBuyer buyer) {
-      this.order = order;
-      this.buyer = buyer;
-      this.name = buyer == null ? "" : NormalizedText.fold(buyer.buyer().name());
-      this.mail = buyer == null ? "" : NormalizedText.fold(buyer.buyer().mail());
-      sumByObject(order.lines(), event, unclaimed);
-      sumByObject(order.corrections().returned(), event, returned);
-    }
-
-    private static void sumByObject(
-        List<OrderLine> lines, int event, Map<Integer, Integer> people) {
-      lines.stream()
-          .filter(line -> line.event() == event)
-          .forEach(line -> people.merge(line.object(), line.quantity(), Integer::sum));
-    }
-
-    boolean isBooked() {
-      return order.state().isBooked();
-    }
-
-    /** Whether the list has none of its places. */
-    boolean isUnclaimed() {
-      return unclaimed.values().stream().mapToInt(Integer::intValue).sum()
-          == order.lines().stream().mapToInt(OrderLine::quantity).sum();
-    }
-
-    /** Claims up to a quantity of an object, and returns the quantity claimed. */
-    int claimPlaces(int object, int people, boolean ofReturned) {
-      Map<Integer, Integer> left = ofReturned ? returned : unclaimed;
-      int some = Math.min(people, left.getOrDefault(object, 0));
-      left.computeIfPresent(object, (_, had) -> had == some ? null : Integer.valueOf(had - some));
-      isEditedHere |= ofReturned && some > 0;
-      return some;
-    }
-
-    private String shopReference() {
-      return order.annotations().note().reference();
-    }
+  /** Reads the orders, which takes far less memory than indexing them. */
+  static List<OrderView> listOrders(EventMetadata event) {
+    // Complimentary tickets from the counter have the same code, but a hold token as their buyer.
+    return event
+        .shard()
+        .read(
+            view ->
+                view.orders(event.number()).stream()
+                    .filter(
+                        each ->
+                            each.code().equals(ExternallyPaidOrders.CODE.code())
+                                && each.buyer().isEmpty()
+                                && each.state() != OrderState.OPEN
+                                && each.state() != OrderState.EXPIRED)
+                    .toList());
   }
 
-  ImportedOrders(EventMetadata event, PersonalDataStore people) {
-    // Complimentary tickets from the counter have the same code, but a hold token as their buyer.
-    for (OrderView order :
-        event
-            .shard()
-            .read(
-                view ->
-                    view.orders(event.number()).stream()
-                        .filter(
-                            each ->
-                                each.code().equals(ExternallyPaidOrders.CODE.code())
-                                    && each.buyer().isEmpty()
-                                    && each.state() != OrderState.OPEN
-                                    && each.state() != OrderState.EXPIRED)
-                        .toList())) {
+  /**
+   * @param orders the result of {@link #listOrders}
+   */
+  ImportedOrders(
+      EventMetadata event,
+      List<OrderView> orders,
+      PersonalDataStore people,
+      GuestRemovalStore removals) {
+    for (OrderView order : orders) {
       ImportedOrder imported =
           new ImportedOrder(
               order,
               event.number(),
-              people.buyer(event.workspace(), event.group(), order.reference()));
+              people.buyer(event.workspace(), event.group(), order.reference()),
+              removals.madeIn(event, order));
       byOrder.put(order.reference(), imported);
       addToIndex(byReference, imported.shopReference(), imported);
       addToIndex(byName, imported.name, imported);
@@ -143,6 +94,15 @@ final class ImportedOrders {
   List<ImportedOrder> partialMatches(GuestParty party) {
     return matchByNameAndMail(
         party, (name, mail) -> name == Match.MISSING || mail == Match.MISSING);
+  }
+
+  /** The objects that earlier imports gave a party, those of booked orders first. */
+  Stream<Integer> objectsOf(GuestParty party) {
+    List<ImportedOrder> exact = exactMatches(party);
+    return (exact.isEmpty() ? partialMatches(party) : exact)
+        .stream()
+            .sorted(Comparator.comparing(each -> !each.isBooked()))
+            .flatMap(ImportedOrder::objects);
   }
 
   /** The orders that share only the name, or only the address. */

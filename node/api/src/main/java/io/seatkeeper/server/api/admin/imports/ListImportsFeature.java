@@ -52,7 +52,8 @@ public final class ListImportsFeature extends ApiFeature {
             reissuer,
             barcodes,
             importLimiter,
-            answers);
+            answers,
+            new GuestRemovalStore(context.stores()));
     // Each has two paths: more parameters on the older one would change the signatures of generated
     // clients.
     addRoutes(

@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.admin.lists.UploadedSheet;
 import io.seatkeeper.server.api.admin.lists.UploadedSpreadsheetRows;
 import io.seatkeeper.server.api.inventory.charts.ImportAnswerStore;
 import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
+import io.seatkeeper.server.api.inventory.charts.ImportLimiter.Permit;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -49,6 +50,9 @@ final class PromoCodeImportEndpoint {
   /** Fits into one log entry with the default settings. */
   private static final int MAX_STORED_BYTES = 1_000_000;
 
+  /** The heap for a code and its name while they are compared and stored. */
+  private static final long BYTES_PER_ROW = 1_000;
+
   private final TimeSource time;
   private final EventDirectory events;
   private final PromoCodeStore store;
@@ -82,7 +86,7 @@ final class PromoCodeImportEndpoint {
         .with(RETURNS_TOKEN)
         .booleanQuery(UploadedSpreadsheetRows.CHECK)
         .query(ColumnReview.OPTION)
-        .booleanQuery(UploadedSpreadsheetRows.ASK)
+        .booleanQuery(SeatListQuery.ASK)
         .query(UploadedSheet.SHEET, UploadedSheet.ENCODING)
         .acceptingUpload(Content.binary("text/csv"), TableFile.MAX_BYTES)
         .returning(200, BroughtCodes.class)
@@ -97,15 +101,18 @@ final class PromoCodeImportEndpoint {
         SeatListQuery.parseFlag(exchange, UploadedSpreadsheetRows.CHECK, false)
             ? null
             : requireImportableList(metadata, exchange);
-    ListImportReport report = new ListImportReport();
-    ValidatedList checked =
-        importLimiter.readTable(
-            exchange.body().uncompressedSize(), () -> validateList(exchange, metadata, report));
-    MemberCodeReader.Result read = checked.read;
-    ApiResponse response = ApiResponse.json(200, checked.result);
-    if (list == null) {
-      return response;
+    try (Permit permit = importLimiter.acquireForTable(exchange.body().uncompressedSize())) {
+      ValidatedList checked = permit.parse(() -> validateList(exchange, metadata, permit));
+      ApiResponse response = ApiResponse.json(200, checked.result);
+      return list == null
+          ? response
+          : CommandDispatcher.withCausalToken(response, storeCodes(metadata, list, checked));
     }
+  }
+
+  private Reply storeCodes(EventMetadata metadata, KeptList list, ValidatedList checked)
+      throws InterruptedException {
+    MemberCodeReader.Result read = checked.read;
     Reply reply = store.storeImported(metadata, list, read.codes());
     codeHolderStore.replaceNames(
         metadata.workspace(),
@@ -115,7 +122,7 @@ final class PromoCodeImportEndpoint {
         read.names(),
         retention.endWallMillis(metadata.workspace(), metadata.key(), true));
     answers.remember(metadata.workspace(), checked.answers);
-    return CommandDispatcher.withCausalToken(response, reply);
+    return reply;
   }
 
   private KeptList requireImportableList(EventMetadata metadata, Exchange exchange) {
@@ -134,8 +141,8 @@ final class PromoCodeImportEndpoint {
   private record ValidatedList(
       MemberCodeReader.Result read, BroughtCodes result, List<RememberedAnswers> answers) {}
 
-  private ValidatedList validateList(
-      Exchange exchange, EventMetadata metadata, ListImportReport report) {
+  private ValidatedList validateList(Exchange exchange, EventMetadata metadata, Permit permit) {
+    ListImportReport report = new ListImportReport();
     UploadedSpreadsheetRows lines =
         new UploadedSpreadsheetRows(
             exchange,
@@ -143,7 +150,8 @@ final class PromoCodeImportEndpoint {
                 MemberCodeReader.FORM,
                 new CodeColumnHints(),
                 answers.of(metadata.workspace()),
-                null),
+                null,
+                rows -> permit.reserve(rows * BYTES_PER_ROW, BYTES_PER_ROW, "codes")),
             report);
     Map<String, String> others = codesOutsideList(metadata, exchange.param("list"));
     KeptList before = store.get(metadata).findList(exchange.param("list"));

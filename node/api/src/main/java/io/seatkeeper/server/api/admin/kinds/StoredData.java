@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.kinds;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.api.admin.access.KeyEndpoints;
 import io.seatkeeper.server.api.admin.idempotency.IdempotencyCache;
+import io.seatkeeper.server.api.admin.imports.GuestRemovalStore;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioConfigStore;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents;
 import io.seatkeeper.server.api.admin.setup.GoLiveEndpoint;
@@ -103,6 +104,7 @@ public final class StoredData {
               ResalePolicy.KIND,
               ScanStore.KIND,
               ImportedBarcodeStore.KIND,
+              GuestRemovalStore.KIND,
               PaymentMethods.KIND,
               EventReminders.OVERRIDES,
               EventMessages.MESSAGES,

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Maps the columns of a list of guests or codes by their headers, and finds the ambiguities that
- * stop an import even without {@code ask=true}. Do not add keywords for those: programs rely on
- * lists that pass today. New hints belong in a {@link ListVocabulary}.
+ * stop an import even with {@code ask=false}. Do not add keywords for those: programs rely on lists
+ * that pass today. New hints belong in a {@link ListVocabulary}.
  */
 public final class ColumnDetector {
   private static final Pattern ENDING =

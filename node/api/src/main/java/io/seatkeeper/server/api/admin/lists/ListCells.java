@@ -150,7 +150,7 @@ public final class ListCells {
     if (yes != null) {
       return yes == yesEnds ? RowStatus.ENDED : RowStatus.VALID;
     }
-    // Only a call without ask=true gets this far with anything but a word in a status column.
+    // Only a call with ask=false gets this far with anything but a word in a status column.
     if (StatusKeywords.isSymbol(text) || kind == ImportColumnKind.ACTIVE) {
       return RowStatus.VALID;
     }

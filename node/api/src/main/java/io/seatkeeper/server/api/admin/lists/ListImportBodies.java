@@ -38,8 +38,7 @@ public final class ListImportBodies {
       @ApiDoc("Orders in the list that already existed.") int known,
       @ApiDoc("Orders whose tickets are being emailed; with `check`, those that would be.")
           int mails,
-      @ApiDoc("Orders that could not be booked because their places were taken in the meantime.")
-          int failed,
+      @ApiDoc("Orders that could not be booked or changed. The last note says why.") int failed,
       @ApiDoc(value = NOTES, itemDescription = NOTE) List<String> notes,
       @ApiDoc("Existing orders whose places or buyer this request changes or cancels.") int changed,
       @ApiDoc("Existing orders that differ from the list, and that `update=true` would change.")

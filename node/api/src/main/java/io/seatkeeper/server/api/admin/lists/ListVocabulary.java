@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.lists;
 import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.CANCELLED;
 import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.USED;
 
+import io.seatkeeper.server.cells.ColumnHeaderNormalizer;
 import io.seatkeeper.server.columns.CellWords;
 import io.seatkeeper.server.columns.ColumnAnswer;
 import io.seatkeeper.server.columns.ColumnProfile;
@@ -13,15 +14,18 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The keywords that lists of guests and of codes share: those of statuses. */
 final class ListVocabulary implements ColumnVocabulary {
   private static final Pattern ENDS =
       Pattern.compile("invalid|ungultig|suspend|gesperrt|expired|lapsed|unpaid|withdr|archived");
+  private static final Pattern STATUS_NOUNS = Pattern.compile("status|statut|stato|estado|etat");
   private static final Pattern DECIDES =
       Pattern.compile(
-          "status|statut|stato|estado|etat|paid|payment|bezahlt|paye|pagad|pagat|valid$|activ[eo]?$|aktiv$|attending|confirmed|bestatigt|approved|publish");
+          STATUS_NOUNS.pattern()
+              + "|paid|payment|bezahlt|paye|pagad|pagat|valid$|activ[eo]?$|aktiv$|attending|confirmed|bestatigt|approved|publish");
 
   /** These make it the status of something else. */
   private static final Pattern OTHER_SUBJECT =
@@ -73,10 +77,14 @@ final class ListVocabulary implements ColumnVocabulary {
       return hasMarks && !column.allMatch(CellWords::isNo) ? CANCELLED : null;
     }
     if ((!column.shape().isWords() && !column.allMatch(CellWords::isYesOrNo))
+        || column.allMatch(ListVocabulary::isZero)
         || column.headingHas(OTHER_SUBJECT)) {
       return null;
     }
-    boolean isNamed = column.headingHas(DECIDES);
+    if (isHeadedAsEnded(column) && column.allMatch(CellWords::isYesOrNo)) {
+      return column.anyMatch(CellWords::isYes) ? CANCELLED : null;
+    }
+    boolean isNamed = isHeadedAsStatus(column);
     boolean saysUnpaid = column.anyMatch(text -> RowStatus.of(text) == RowStatus.UNPAID);
     boolean saysValid =
         column.values().size() <= MAX_PHRASES
@@ -86,6 +94,42 @@ final class ListVocabulary implements ColumnVocabulary {
             ? isNamed && (saysUnpaid || column.allMatch(CellWords::isNo))
             : isNamed || saysUnpaid || saysValid;
     return decides ? ImportColumnKind.STATUS : null;
+  }
+
+  /** Everybody at a free event has paid nothing. */
+  private static boolean isZero(String text) {
+    return CellWords.normalise(text).matches("0+");
+  }
+
+  /** A yes under a heading such as Waitlisted gives a row that status. */
+  private static boolean isHeadedAsEnded(ColumnProfile column) {
+    List<String> words = ColumnHeaderNormalizer.wordsOf(column.heading());
+    return IntStream.range(0, words.size())
+        .anyMatch(at -> RowStatus.hasEnded(String.join("", words.subList(at, words.size()))));
+  }
+
+  /**
+   * A word after the keyword may change the subject, as in Attending As. The values must then look
+   * like statuses.
+   */
+  private static boolean isHeadedAsStatus(ColumnProfile column) {
+    return column.headingHas(DECIDES)
+        && (column.headingHas(STATUS_NOUNS)
+            || DECIDES
+                .matcher(ColumnHeaderNormalizer.wordsOf(column.heading()).getLast())
+                .lookingAt()
+            || column.anyMatch(
+                text ->
+                    isValidWord(text)
+                        || RowStatus.isWarning(text)
+                        || CellWords.isYesOrNo(AGREES.matcher(text).replaceFirst("$1"))));
+  }
+
+  /** A bare 0 under a heading such as Paid may be an amount, or mean no. */
+  @Override
+  public boolean warnsOfAllRows(ColumnProfile column) {
+    return ColumnVocabulary.super.warnsOfAllRows(column)
+        || (column.headingHas(DECIDES) && column.allMatch("0"::equals));
   }
 
   /** Guest and Free are also roles and categories. */
@@ -159,7 +203,7 @@ final class ListVocabulary implements ColumnVocabulary {
   }
 
   @Override
-  public @Nullable Boolean proposeAnswer(String meaning, String text) {
+  public @Nullable Boolean proposeAnswer(String meaning, ColumnProfile column, String text) {
     if (!List.of(STATUS, ImportColumnKind.ACTIVE.parameterName()).contains(meaning)) {
       return CellWords.yesOrNo(text);
     }

@@ -28,7 +28,7 @@ public record QuantityColumns(ListCells list, boolean isConfirmed) {
             row.number(),
             cell,
             ImportError.Code.UNCLEAR,
-            ("A 0 in column %s may mean no tickets, or no additional guests. Send ask=true to be"
+            ("A 0 in column %s may mean no tickets, or no additional guests. Omit ask=false to be"
                     + " asked, or specify the column as count or companions.")
                 .formatted(list.header(column)));
         return List.of();

@@ -34,7 +34,15 @@ public final class UploadedSheet {
     if (note != null) {
       report.addNote(note);
     }
-    return selectSheet(file, SeatListQuery.queryOrEmpty(exchange, SHEET), form, report);
+    NamedSheet sheet = selectSheet(file, SeatListQuery.queryOrEmpty(exchange, SHEET), form, report);
+    int header = ListHeadings.findNamed(sheet.lines(), form);
+    NamedSheet read =
+        header >= 0 && SeatListQuery.parseAsking(exchange).asks()
+            ? sheet.withHiddenRowsInColumn(
+                row -> row.cells().equals(sheet.lines().get(header).cells()))
+            : sheet;
+    read.reportHiddenRows(report::addNote);
+    return read.lines();
   }
 
   private static TableFile readFile(Exchange exchange) {
@@ -71,7 +79,7 @@ public final class UploadedSheet {
     }
   }
 
-  private static List<SheetRow> selectSheet(
+  private static NamedSheet selectSheet(
       TableFile file, String wanted, ListForm form, ListImportReport report) {
     List<NamedSheet> headed =
         file.sheets().stream()
@@ -97,7 +105,6 @@ public final class UploadedSheet {
       report.addNote(
           "Only the sheet " + ExampleCollector.truncate(meant.getFirst().name()) + " was read.");
     }
-    meant.getFirst().reportHiddenRows(report::addNote);
-    return meant.getFirst().lines();
+    return meant.getFirst();
   }
 }

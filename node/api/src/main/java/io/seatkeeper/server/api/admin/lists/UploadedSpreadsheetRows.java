@@ -6,6 +6,7 @@ import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.charts.SeatListSampler;
 import io.seatkeeper.server.columns.AnswerMemory;
+import io.seatkeeper.server.columns.Asking;
 import io.seatkeeper.server.columns.ColumnAnswer;
 import io.seatkeeper.server.columns.ColumnReview;
 import io.seatkeeper.server.columns.ColumnVocabulary;
@@ -17,13 +18,13 @@ import io.seatkeeper.server.question.SeatListImportQuestion;
 import io.seatkeeper.server.question.SeatListImportQuestion.Code;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An uploaded list of guests or codes, whose columns are clear enough to be read. */
 public final class UploadedSpreadsheetRows {
   public static final String CHECK = "check";
-  public static final String ASK = "ask";
 
   /** The Markdown code fence that chat tools put around a table. */
   private static final String FENCE = "```";
@@ -35,6 +36,8 @@ public final class UploadedSpreadsheetRows {
   /** Whether everything that is unclear raises a question, even if it has a default. */
   public final boolean asks;
 
+  private final Asking asking;
+  private final boolean isAnswered;
   private final ListForm form;
   private final SheetRow headers;
   private final ExportFormat format;
@@ -47,9 +50,14 @@ public final class UploadedSpreadsheetRows {
    *
    * @param unpaid the caller's answer for rows that are neither paid nor cancelled; null for a kind
    *     of list that has no such parameter
+   * @param onRows gets the number of rows before they are interpreted, and may reject the list
    */
   public record Context(
-      ListForm form, ColumnHints hints, AnswerMemory memory, @Nullable String unpaid) {}
+      ListForm form,
+      ColumnHints hints,
+      AnswerMemory memory,
+      @Nullable String unpaid,
+      IntConsumer onRows) {}
 
   /**
    * Reads the body of a request.
@@ -59,7 +67,9 @@ public final class UploadedSpreadsheetRows {
   public UploadedSpreadsheetRows(Exchange exchange, Context context, ListImportReport report) {
     form = context.form;
     List<SheetRow> sheet = UploadedSheet.read(exchange, form, report);
-    asks = SeatListQuery.parseFlag(exchange, ASK, false);
+    context.onRows.accept(sheet.size());
+    asking = SeatListQuery.parseAsking(exchange);
+    asks = asking.asks();
     List<ColumnAnswer> given =
         SeatListQuery.parseColumns(exchange, form.meanings(), ImportColumnKind::canHaveYesOrNo);
     boolean ofCodes = form.supported().contains(ImportColumnKind.CODE);
@@ -83,14 +93,15 @@ public final class UploadedSpreadsheetRows {
     if (named < 0 && header >= 0) {
       report.addNote("Line " + headers.number() + " was read as the headings.");
     }
-    AnswerMemory memory = asks ? context.memory : AnswerMemory.EMPTY;
+    AnswerMemory memory = asking.usesEarlierAnswers() ? context.memory : AnswerMemory.EMPTY;
     StatusKeywords statuses = new StatusKeywords(format, ofCodes);
     ListColumnCheck check = new ListColumnCheck(headers, lines, form, format);
     unpaid = UnpaidRule.of(context.unpaid == null ? "" : context.unpaid, check.layoutKey(), memory);
     review = check.review(new ListVocabulary(form, context.hints, statuses, unpaid));
     boolean isBlocked = hasColumns && check.findDoubts(review, context.hints, named >= 0);
     review.applyAnswers(given, memory);
-    boolean isConfirmed = asks || !given.isEmpty();
+    isAnswered = !given.isEmpty();
+    boolean isConfirmed = asks || isAnswered;
     reading = check.withoutRepeatedQuantities(isConfirmed ? review.answers() : check.detected());
     if (asks
         ? !review.doubts().isEmpty()
@@ -140,6 +151,18 @@ public final class UploadedSpreadsheetRows {
         question(Code.NO_HEADERS, String.join(",", review.proposedMeanings())));
   }
 
+  /** Asks the caller to confirm the columns, unless the request names them. */
+  public void requireConfirmedColumns(Code code, String message) {
+    if (!isAnswered) {
+      String proposal = ColumnAnswer.join(reading);
+      throw ListImportReport.rejection(
+          "",
+          ImportError.Code.UNCLEAR,
+          message + " To confirm that, specify " + ColumnReview.OPTION + "=" + proposal + ".",
+          question(code, proposal));
+    }
+  }
+
   private SeatListImportQuestion question(Code code, String proposal) {
     return new SeatListImportQuestion(
         code,
@@ -165,7 +188,10 @@ public final class UploadedSpreadsheetRows {
 
   /** The first rows, with the meaning of each column. */
   private ListSample sample() {
-    return asks ? review.describe(firstRows()) : firstRows();
+    ListSample read = firstRows();
+    ListSample reviewed = asks ? review.describe(read) : read;
+    // A repeated quantity is not read, whatever the answer says.
+    return new ListSample(read.columns(), read.lines(), reviewed.values(), reviewed.remembered());
   }
 
   public ImportPreview preview(ListImportReport report) {
@@ -190,7 +216,9 @@ public final class UploadedSpreadsheetRows {
    * @param statuses those that {@code unpaid} applied to
    */
   public List<RememberedAnswers> toRemember(Collection<String> statuses) {
-    return Stream.concat(review.toRemember(asks).stream(), unpaid.toRemember(statuses).stream())
+    return Stream.concat(
+            review.toRemember(asking.usesEarlierAnswers()).stream(),
+            unpaid.toRemember(statuses).stream())
         .toList();
   }
 

@@ -27,6 +27,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.charts.ChartResponses.Chart;
 import io.seatkeeper.server.api.inventory.charts.ChartResponses.Charts;
+import io.seatkeeper.server.api.inventory.charts.ImportLimiter.Permit;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -38,7 +39,6 @@ import io.seatkeeper.server.charts.DraftDrawingReader;
 import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.charts.ImportResult;
 import io.seatkeeper.server.charts.ImportResult.Success;
-import io.seatkeeper.server.charts.SeatListImportOptions.Asking;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -124,9 +124,8 @@ public final class ChartEndpoints {
   private ApiResponse importChart(Exchange exchange)
       throws InterruptedException, ExecutionException {
     String chart = parseChartKey(exchange);
-    acquireImportSlot(exchange);
-    try {
-      PreparedChart ready = ImportLimiter.runOnOwnThread(() -> prepareChart(exchange));
+    try (Permit permit = acquireImportSlot(exchange)) {
+      PreparedChart ready = ImportLimiter.runOnOwnThread(() -> prepareChart(exchange, permit));
       details.store(exchange.credential().workspace(), chart, ready.details);
       Reply reply = submitChunks(exchange, chart, ready.chunks);
       int version = ((ChartStored) reply.outcome()).version();
@@ -134,8 +133,6 @@ public final class ChartEndpoints {
       Chart stored =
           describe(chart, version, ready.summary, ready.notes, ready.prices, ready.openQuestions);
       return CommandDispatcher.withCausalToken(ApiResponse.json(201, stored), reply);
-    } finally {
-      importLimiter.release();
     }
   }
 
@@ -150,10 +147,10 @@ public final class ChartEndpoints {
     if (saved == null) {
       return false;
     }
-    importLimiter.acquire(
-        ImportLimiter.timeoutMillis(0),
-        ImportLimiter.estimateMemory(DraftDrawingReader.MAX_BYTES, false));
-    try {
+    try (var _ =
+        importLimiter.acquire(
+            ImportLimiter.timeoutMillis(0),
+            ImportLimiter.estimateMemory(DraftDrawingReader.MAX_BYTES, false))) {
       List<Bytes> pieces =
           ImportLimiter.runOnOwnThread(
               () -> {
@@ -167,8 +164,6 @@ public final class ChartEndpoints {
               });
       submitChunks(exchange, chart, pieces);
       return true;
-    } finally {
-      importLimiter.release();
     }
   }
 
@@ -185,8 +180,8 @@ public final class ChartEndpoints {
       List<OpenQuestion> openQuestions,
       List<RememberedAnswers> answers) {}
 
-  private PreparedChart prepareChart(Exchange exchange) {
-    Success imported = parseUpload(exchange, Asking.NEVER);
+  private PreparedChart prepareChart(Exchange exchange, Permit permit) {
+    Success imported = parseUpload(exchange, permit);
     exchange.keys().requestKey(NO_GROUP, null);
     return new PreparedChart(
         splitIntoChunks(VenueCodec.encode(imported.venue())),
@@ -215,27 +210,23 @@ public final class ChartEndpoints {
   }
 
   /** Rejects an empty body, then acquires a slot from the {@link ImportLimiter}. */
-  private void acquireImportSlot(Exchange exchange) throws InterruptedException {
+  private Permit acquireImportSlot(Exchange exchange) throws InterruptedException {
     if (exchange.body().isEmpty()) {
       throw Problem.of(ProblemCode.BODY_EMPTY, "The body is empty. Send a drawing or a seat list.")
           .toException();
     }
     long bytes = exchange.body().uncompressedSize();
-    importLimiter.acquire(
+    return importLimiter.acquire(
         ImportLimiter.timeoutMillis(bytes),
         ImportLimiter.estimateMemory(bytes, exchange.hasSpreadsheetBody()));
   }
 
   /** Parses the body like {@link #importChart}, but only returns the drawing. */
   private ApiResponse preview(Exchange exchange) throws InterruptedException, ExecutionException {
-    acquireImportSlot(exchange);
-    try {
+    try (Permit permit = acquireImportSlot(exchange)) {
       byte[] preview =
-          ImportLimiter.runOnOwnThread(
-              () -> ImportPreview.toJson(parseUpload(exchange, Asking.ABOUT_HEADINGS)));
+          ImportLimiter.runOnOwnThread(() -> ImportPreview.toJson(parseUpload(exchange, permit)));
       return ApiResponse.json(200, preview).withHeader("cache-control", "no-store");
-    } finally {
-      importLimiter.release();
     }
   }
 
@@ -252,15 +243,15 @@ public final class ChartEndpoints {
     return chart;
   }
 
-  private Success parseUpload(Exchange exchange, Asking byDefault) {
+  private Success parseUpload(Exchange exchange, Permit permit) {
     exchange.body().requireAtMost(DrawingImporter.MAX_BYTES);
     return ImportProblems.requireImported(
         exchange.hasSpreadsheetBody()
             ? SeatListImporter.read(
                 exchange.body()::open,
-                SeatListQuery.parse(
-                    exchange, byDefault, answers.of(exchange.credential().workspace())),
-                minBehaviourVersion())
+                SeatListQuery.parse(exchange, answers.of(exchange.credential().workspace())),
+                minBehaviourVersion(),
+                permit::growToPlaces)
             : DrawingImporter.read(exchange.body()::open, minBehaviourVersion()));
   }
 

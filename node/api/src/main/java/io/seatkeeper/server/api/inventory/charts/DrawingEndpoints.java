@@ -164,12 +164,10 @@ public final class DrawingEndpoints {
   }
 
   private Draft read(ReceivedBody body) throws InterruptedException, ExecutionException {
-    importLimiter.acquire(
-        SLOT_TIMEOUT_MILLIS, ImportLimiter.estimateMemory(body.uncompressedSize(), false));
-    try {
-      return ImportLimiter.runOnOwnThread(() -> DraftDrawingReader.read(body::open));
-    } finally {
-      importLimiter.release();
+    try (ImportLimiter.Permit permit =
+        importLimiter.acquire(
+            SLOT_TIMEOUT_MILLIS, ImportLimiter.estimateMemory(body.uncompressedSize(), false))) {
+      return permit.parse(() -> DraftDrawingReader.read(body::open));
     }
   }
 

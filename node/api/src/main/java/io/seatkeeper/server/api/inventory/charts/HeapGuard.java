@@ -5,10 +5,13 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.metrics.HeapUsage;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.Problem.DrawingFault;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,11 +25,13 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   /** A full collection pauses the sales, so repeated requests must not cause one each. */
   private static final long COLLECT_EVERY_NANOS = Duration.ofMinutes(1).toNanos();
 
+  private static final int SMALL_PERCENT = 2;
   private static final int RETRY_SECONDS = 60;
 
   private final Heap heap;
   private final TimeSource time;
   private long collectedNanos;
+  private long reservedBytes;
 
   HeapGuard(HeapUsage usage, TimeSource time) {
     this(new JvmHeap(usage), time);
@@ -82,25 +87,85 @@ final class HeapGuard implements CommandDispatcher.BeforeCommand {
   }
 
   /** Rejects the request unless this many bytes are free, collecting garbage if necessary. */
-  void requireFreeBytes(long bytes) {
+  synchronized void requireFreeBytes(long bytes) {
     requireHeadroom();
-    if (heap.maxBytes() - heap.usedBytes() >= bytes
-        || heap.maxBytes() - heap.liveBytes() >= bytes) {
+    long limit = heap.maxBytes() - reservedBytes;
+    if (limit - Math.min(heap.usedBytes(), heap.liveBytes()) >= bytes) {
       return;
     }
+    long free = freeAfterCollection(limit);
+    if (free < bytes) {
+      throw tooLarge(bytes, free, "Split the file");
+    }
+  }
+
+  /** The same for data that stays in the heap, and must therefore leave the sales their share. */
+  private void requireRoom(long bytes, long bytesPerItem, String items) {
+    long limit = heap.maxBytes() / 100 * FULL_PERCENT - reservedBytes;
+    // The last measurement misses what was stored since, which only a small import can afford.
+    long taken =
+        bytes < heap.maxBytes() / 100 * SMALL_PERCENT
+            ? Math.min(heap.usedBytes(), heap.liveBytes())
+            : heap.usedBytes();
+    if (limit - taken >= bytes) {
+      return;
+    }
+    long free = freeAfterCollection(limit);
+    if (free < bytes) {
+      throw tooLarge(bytes, free, "Import at most %d %s".formatted(free / bytesPerItem, items));
+    }
+  }
+
+  private long freeAfterCollection(long limit) {
     heap.collectGarbage();
     // A node can be started so that it may not clear the heap itself.
-    long free = heap.maxBytes() - Math.min(heap.usedBytes(), heap.liveBytes());
-    if (free < bytes) {
-      throw Problem.of(
-              ProblemCode.UNAVAILABLE,
-              "This import needs up to "
-                  + (bytes >> 20)
-                  + " MiB of memory, but the node has only "
-                  + (free >> 20)
-                  + " MiB left. Nothing was executed. Give the node more memory, or split the"
-                  + " venue.")
-          .toException();
+    return Math.max(0, limit - Math.min(heap.usedBytes(), heap.liveBytes()));
+  }
+
+  private RuntimeException tooLarge(long bytes, long free, String advice) {
+    String detail =
+        "This import needs up to %d MiB of memory, but the node has only %d MiB left%s. Nothing was imported. %s, or give the node more memory."
+            .formatted(
+                Math.ceilDiv(bytes, 1 << 20),
+                free >> 20,
+                reservedBytes > 0 ? " while other imports run" : "",
+                advice);
+    return Problem.of(ProblemCode.MEMORY_LOW, detail)
+        .withFaults(List.of(new DrawingFault("", "", detail, ImportError.Code.TOO_LARGE.name())))
+        .retryAfter(RETRY_SECONDS)
+        .toException();
+  }
+
+  Reservation newReservation() {
+    return new Reservation();
+  }
+
+  /** The memory that one running import may still take, which no other can count on. */
+  final class Reservation {
+    private long bytes;
+
+    /** Reserves memory that is free again after the import. */
+    void resize(long wanted) {
+      resize(wanted, () -> requireFreeBytes(wanted));
+    }
+
+    /** Reserves memory for items that stay. A rejection says how many of them fit. */
+    void resize(long wanted, long bytesPerItem, String items) {
+      resize(wanted, () -> requireRoom(wanted, bytesPerItem, items));
+    }
+
+    void release() {
+      resize(0, () -> {});
+    }
+
+    private void resize(long wanted, Runnable check) {
+      synchronized (HeapGuard.this) {
+        reservedBytes -= bytes;
+        bytes = 0;
+        check.run();
+        bytes = wanted;
+        reservedBytes += wanted;
+      }
     }
   }
 

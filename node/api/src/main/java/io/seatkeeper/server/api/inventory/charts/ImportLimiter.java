@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.inventory.charts;
 
+import io.seatkeeper.server.charts.DrawingImporter;
 import io.seatkeeper.server.problem.Problems;
+import io.seatkeeper.server.sheets.TableFile;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -8,7 +10,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Limits how many imports of drawings and seat lists run at once, because each needs memory.
+ * Limits how many imports are parsed at once, and reserves their memory until they end.
  *
  * <p>Each import runs on its own thread. Requests share one thread per processor, so computing for
  * seconds on one of those would block other requests.
@@ -28,6 +30,9 @@ public final class ImportLimiter {
 
   private static final int TABLE_FACTOR = 80;
 
+  private static final long BYTES_PER_PLACE = MAX_NEEDED_BYTES / DrawingImporter.MAX_OBJECTS;
+  private static final int PLACES_PER_STEP = 10_000;
+
   private static final long SMALL_BODY_BYTES = 1 << 20;
 
   private final Semaphore slots;
@@ -39,21 +44,81 @@ public final class ImportLimiter {
   }
 
   /**
-   * Acquires a slot, which {@link #release} releases.
+   * Acquires a slot for parsing, with the memory for it.
    *
    * @param timeoutMillis the maximum wait, during which the request body stays in memory
    * @param neededBytes the result of {@link #estimateMemory}
    * @throws io.seatkeeper.server.problem.ProblemException if no slot or too little memory is free
    */
-  void acquire(long timeoutMillis, long neededBytes) throws InterruptedException {
+  Permit acquire(long timeoutMillis, long neededBytes) throws InterruptedException {
     if (!slots.tryAcquire(timeoutMillis, TimeUnit.MILLISECONDS)) {
       throw Problems.overloaded(RETRY_SECONDS).toException();
     }
+    Permit permit = new Permit();
     try {
-      guard.requireFreeBytes(neededBytes);
+      permit.growTo(neededBytes);
+      return permit;
     } catch (RuntimeException e) {
-      release();
+      permit.close();
       throw e;
+    }
+  }
+
+  /** Acquires a slot for parsing a spreadsheet. */
+  public Permit acquireForTable(long bodyBytes) throws InterruptedException {
+    return acquire(timeoutMillis(bodyBytes), estimateMemory(bodyBytes, true));
+  }
+
+  /** One import's slot and memory. Only one thread at a time may use it. */
+  public final class Permit implements AutoCloseable {
+    private final HeapGuard.Reservation reservation = guard.newReservation();
+    private long parsingBytes = -1;
+    private boolean hasSlot = true;
+
+    private Permit() {}
+
+    private void growTo(long bytes) {
+      if (bytes > parsingBytes) {
+        reservation.resize(bytes);
+        parsingBytes = bytes;
+      }
+    }
+
+    /** A short seat list can name a large venue, so its size says too little. */
+    void growToPlaces(int places) {
+      growTo((long) Math.ceilDiv(places, PLACES_PER_STEP) * PLACES_PER_STEP * BYTES_PER_PLACE);
+    }
+
+    /**
+     * Replaces the reservation with what the import needs from now on.
+     *
+     * @param items what takes {@code bytesPerItem}, in the plural, for the rejection
+     * @throws io.seatkeeper.server.problem.ProblemException if that would fill the heap
+     */
+    public void reserve(long bytes, long bytesPerItem, String items) {
+      reservation.resize(bytes, bytesPerItem, items);
+    }
+
+    /** Parses the body, and then gives up the slot. The memory stays reserved. */
+    public <T> T parse(Callable<T> work) throws InterruptedException, ExecutionException {
+      try {
+        return runOnOwnThread(work);
+      } finally {
+        releaseSlot();
+      }
+    }
+
+    private void releaseSlot() {
+      if (hasSlot) {
+        hasSlot = false;
+        slots.release();
+      }
+    }
+
+    @Override
+    public void close() {
+      reservation.release();
+      releaseSlot();
     }
   }
 
@@ -66,22 +131,11 @@ public final class ImportLimiter {
   }
 
   static long estimateMemory(long bodyBytes, boolean isTable) {
-    return Math.min(MAX_NEEDED_BYTES, bodyBytes * (isTable ? TABLE_FACTOR : DRAWING_FACTOR));
-  }
-
-  void release() {
-    slots.release();
-  }
-
-  /** Parses a spreadsheet while holding a slot. */
-  public <T> T readTable(long bodyBytes, Callable<T> work)
-      throws InterruptedException, ExecutionException {
-    acquire(timeoutMillis(bodyBytes), estimateMemory(bodyBytes, true));
-    try {
-      return runOnOwnThread(work);
-    } finally {
-      release();
-    }
+    // A table is read into one array, which is copied once.
+    long copies = 2 * Math.min(bodyBytes, TableFile.MAX_BYTES);
+    return isTable
+        ? Math.min(MAX_NEEDED_BYTES + copies, bodyBytes * TABLE_FACTOR)
+        : Math.min(MAX_NEEDED_BYTES, bodyBytes * DRAWING_FACTOR);
   }
 
   /** Runs CPU-heavy work on a new platform thread, and waits for it. */

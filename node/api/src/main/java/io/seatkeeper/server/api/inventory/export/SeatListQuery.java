@@ -3,9 +3,9 @@ package io.seatkeeper.server.api.inventory.export;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SeatListColumnMapping.Column;
 import io.seatkeeper.server.charts.SeatListImportOptions;
-import io.seatkeeper.server.charts.SeatListImportOptions.Asking;
 import io.seatkeeper.server.charts.SeatListImporter;
 import io.seatkeeper.server.columns.AnswerMemory;
+import io.seatkeeper.server.columns.Asking;
 import io.seatkeeper.server.columns.ColumnAnswer;
 import io.seatkeeper.server.columns.ColumnReview;
 import io.seatkeeper.server.exchange.Exchange;
@@ -22,7 +22,7 @@ public final class SeatListQuery {
   private static final String ENCODING = "encoding";
   private static final String SHEET = "sheet";
   private static final String COLUMNS = ColumnReview.OPTION;
-  private static final String ASK = "ask";
+  public static final String ASK = "ask";
   private static final String ORDER = "order";
   private static final String VENUE = "venue";
 
@@ -32,22 +32,23 @@ public final class SeatListQuery {
     return route.query(ENCODING, SHEET, COLUMNS).booleanQuery(ASK).query(ORDER, VENUE);
   }
 
-  /**
-   * Parses the parameters.
-   *
-   * @param byDefault applies without the parameter {@code ask}
-   */
-  public static SeatListImportOptions parse(
-      Exchange exchange, Asking byDefault, AnswerMemory memory) {
-    Asking asking = parseFlag(exchange, ASK, false) ? Asking.ALWAYS : Asking.NEVER;
+  public static SeatListImportOptions parse(Exchange exchange, AnswerMemory memory) {
     return new SeatListImportOptions(
         parseEncoding(exchange),
         queryOrEmpty(exchange, SHEET),
         parseSeatColumns(exchange),
-        queryOrEmpty(exchange, ASK).isEmpty() ? byDefault : asking,
+        parseAsking(exchange),
         parseOrder(exchange),
         queryOrEmpty(exchange, VENUE),
         memory);
+  }
+
+  /** Parses the parameter {@code ask} of any kind of list. */
+  public static Asking parseAsking(Exchange exchange) {
+    if (queryOrEmpty(exchange, ASK).isEmpty()) {
+      return Asking.ALWAYS;
+    }
+    return parseFlag(exchange, ASK, true) ? Asking.UNLESS_ANSWERED : Asking.NEVER;
   }
 
   /** The encoding that a request names for its list; empty for none. */

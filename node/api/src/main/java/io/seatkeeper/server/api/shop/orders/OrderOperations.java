@@ -276,6 +276,17 @@ public final class OrderOperations {
             order, new CorrectionSpec(seen.corrections().count(), places, List.of(), 0, 0), null);
   }
 
+  /** Exchanges tickets of a free order for others that are free too. */
+  public Reply exchangeFreeTickets(
+      LoadedOrder order, List<OrderItem> returned, List<OrderItem> taken)
+      throws InterruptedException {
+    List<NewPlace> places = taken.stream().map(item -> new NewPlace(item, 0)).toList();
+    return correct(
+        order,
+        new CorrectionSpec(order.order().corrections().count(), returned, places, 0, 0),
+        null);
+  }
+
   /** Removes or exchanges places, or lowers the price. */
   Reply correct(LoadedOrder order, CorrectionSpec change, @Nullable RequestKey key)
       throws InterruptedException {

@@ -42,6 +42,7 @@ class HeapGuardTest {
     public void collectGarbage() {
       cleared++;
       used = needed;
+      lastNeeded = needed;
     }
   }
 
@@ -102,6 +103,49 @@ class HeapGuardTest {
     guard.requireFreeBytes(1);
 
     assertThat(heap.cleared).isEqualTo(2);
+  }
+
+  @Test
+  void shouldRejectOrdersThatWouldFillTheHeapAndSayHowManyFit() {
+    fillTo(117 * MIB);
+
+    assertThatThrownBy(() -> guard.newReservation().resize(120 * MIB, MIB, "orders"))
+        .hasMessageContainingAll("MEMORY_LOW", "Nothing was imported", "at most 100 orders");
+  }
+
+  @Test
+  void shouldCountWhatWasStoredSinceTheLastCollection() {
+    fillTo(200 * MIB);
+    HeapGuard.Reservation reservation = guard.newReservation();
+    heap.lastNeeded = 30 * MIB;
+
+    assertThatThrownBy(() -> reservation.resize(100 * MIB, MIB, "orders"))
+        .isInstanceOf(ProblemException.class);
+  }
+
+  @Test
+  void shouldCountConcurrentImportsTogether() throws Exception {
+    fillTo(30 * MIB);
+    ImportLimiter limiter = new ImportLimiter(256 * MIB, guard);
+    try (ImportLimiter.Permit booking = limiter.acquire(0, 0)) {
+      booking.reserve(150 * MIB, MIB, "orders");
+      assertThat(booking.parse(() -> "parsed")).isEqualTo("parsed");
+
+      assertThatThrownBy(() -> limiter.acquire(0, 90 * MIB))
+          .hasMessageContaining("while other imports run");
+    }
+
+    assertThatCode(() -> limiter.acquire(0, 90 * MIB).close()).doesNotThrowAnyException();
+  }
+
+  @Test
+  void shouldRejectAShortSeatListThatNamesTooLargeAVenue() throws Exception {
+    fillTo(200 * MIB);
+    try (ImportLimiter.Permit permit = new ImportLimiter(256 * MIB, guard).acquire(0, MIB)) {
+      permit.growToPlaces(20_000);
+
+      assertThatThrownBy(() -> permit.growToPlaces(200_000)).hasMessageContaining("MEMORY_LOW");
+    }
   }
 
   private void fillTo(long bytes) {

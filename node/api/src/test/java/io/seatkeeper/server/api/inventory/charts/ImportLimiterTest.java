@@ -30,11 +30,10 @@ class ImportLimiterTest {
         new ImportLimiter(
             256L << 20,
             new HeapGuard(new HeapUsage(new ShardRouter(List.of())), TimeSource.SYSTEM));
-    importLimiter.acquire(0, 0);
+    try (var _ = importLimiter.acquire(0, 0)) {
+      assertThatThrownBy(() -> importLimiter.acquire(0, 0)).isInstanceOf(ProblemException.class);
+    }
 
-    assertThatThrownBy(() -> importLimiter.acquire(0, 0)).isInstanceOf(ProblemException.class);
-
-    importLimiter.release();
-    assertThatCode(() -> importLimiter.acquire(0, 0)).doesNotThrowAnyException();
+    assertThatCode(() -> importLimiter.acquire(0, 0).close()).doesNotThrowAnyException();
   }
 }

@@ -96,6 +96,10 @@ record Audience(ExportStyle style, List<Ticket> tickets) {
 
   /** The name, place and number of tickets of each row of the attendee list. */
   static List<List<String>> attendees(TestShop shop) {
+    return attendees(shop, "name", "place", "tickets");
+  }
+
+  static List<List<String>> attendees(TestShop shop, String... columns) {
     List<List<String>> rows =
         succeeded(shop.server().get(shop.path("/attendees.csv")))
             .body()
@@ -108,9 +112,7 @@ record Audience(ExportStyle style, List<Ticket> tickets) {
         .skip(1)
         .map(
             row ->
-                Stream.of("name", "place", "tickets")
-                    .map(header -> row.get(rows.getFirst().indexOf(header)))
-                    .toList())
+                Stream.of(columns).map(header -> row.get(rows.getFirst().indexOf(header))).toList())
         .toList();
   }
 }

@@ -74,8 +74,14 @@ class CodeQuestionsTest {
   }
 
   @Test
-  void shouldImportAsBeforeWithoutAskAndSaySo() {
-    Response imported = succeeded(upload("", "Code,Status|M-1001,Active|M-1002,Lapsed"));
+  void shouldAskByDefault() {
+    assertThat(question(upload("", "Code,Status|M-1001,Active|M-1002,On hold"))).isNotNull();
+    assertThat(working("M-1001", "M-1002")).isEmpty();
+  }
+
+  @Test
+  void shouldNameTheOpenQuestionWhenToldNotToAsk() {
+    Response imported = succeeded(upload("ask=false", "Code,Status|M-1001,Active|M-1002,Lapsed"));
 
     assertThat(working("M-1001", "M-1002")).hasSize(2);
     assertThat(imported.list("notes"))

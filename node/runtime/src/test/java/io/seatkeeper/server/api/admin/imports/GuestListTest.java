@@ -161,7 +161,9 @@ class GuestListTest {
 
     assertThat(again.body()).startsWith("{\"orders\":1,\"people\":1,\"known\":2");
     assertThat(again.list("notes"))
-        .containsExactly("These orders were cancelled here and are not booked again: line 4.");
+        .containsExactly(
+            "An earlier import booked 1 of this list's orders. This one resumes with the other 1.",
+            "These orders were cancelled here and are not booked again: line 4.");
     assertThat(shop.status("Stalls-B-5")).isEqualTo("free");
   }
 
@@ -174,8 +176,8 @@ class GuestListTest {
     assertThat(again.number("orders")).isZero();
     assertThat(again.list("notes"))
         .containsExactly(
-            "These orders already exist with other places, names or addresses and were not changed:"
-                + " line 2.");
+            "These orders already exist with other places, ticket types or buyers and were not"
+                + " changed: line 2.");
   }
 
   @Test
@@ -241,13 +243,13 @@ class GuestListTest {
     Response brought =
         succeeded(
             bring(
-                "",
+                "?ask=false",
                 "Name,Seat,Status,Ticket"
                     + " type,Barcode|One,A1,Paid,Child,1|Two,A2,Canceled,,2|Three,A3,pending,Senior,3"));
 
     assertThat(brought.list("notes"))
         .containsExactly(
-            "Skipped because they were cancelled: line 3.",
+            "Skipped because their status gives them no ticket: line 3.",
             "Booked although their status is not paid: line 4 (pending).",
             "The event does not offer these ticket types for those seats, so the first one offered"
                 + " was used: Senior.",

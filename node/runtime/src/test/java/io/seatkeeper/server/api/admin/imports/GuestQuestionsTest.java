@@ -77,6 +77,9 @@ class GuestQuestionsTest {
           Name,Section,Quantity,of which children|One,Floor,3,2|Two,Floor,4,1 ; name,section,count, ; 7
           Name,Section,Student number,Child age,Paid|One,Floor,412,7,15|Two,Floor,377,9,20 ; name,section,,, ; 2
           Name,Seat,Payment method,Check-in status|One,A1,card,in|Two,A2,cash,out ; name,seat,, ; 2
+          Name,Seat,Attending As,Waitlisted|One,A1,Student,no|Two,A2,Volunteer,no|Three,A3,Student,yes ; name,seat,,cancelled ; 2
+          Name,Seat,On waiting list|One,A1,|Two,A2,x ; name,seat,cancelled ; 1
+          Name,Seat,Betrag bezahlt|One,A1,0|Two,A2,0 ; name,seat, ; 2
           Ina Roth,Floor|Udo Lenz,Floor ; name,section ; 2
           """)
   void shouldProposeAnAnswerThatSettlesTheList(String list, String proposal, int people) {
@@ -153,8 +156,8 @@ class GuestQuestionsTest {
   }
 
   @Test
-  void shouldImportAsBeforeWithoutAskAndNameTheOpenQuestion() {
-    Response imported = succeeded(upload("", "Name,Seat,Paid|One,A1,Yes|Two,A2,No"));
+  void shouldNameTheOpenQuestionWhenToldNotToAsk() {
+    Response imported = succeeded(upload("ask=false", "Name,Seat,Paid|One,A1,Yes|Two,A2,No"));
 
     assertThat(booked()).hasSize(2);
     assertThat(
@@ -193,7 +196,7 @@ class GuestQuestionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "ask=true", "columns=name,section,count,count"})
+  @ValueSource(strings = {"", "ask=false", "columns=name,section,count,count"})
   void shouldNotAddUpTwoColumnsThatSayTheSame(String query) {
     Response checked =
         succeeded(
@@ -237,5 +240,25 @@ class GuestQuestionsTest {
     succeeded(upload("", list));
 
     assertThat(booked()).containsExactlyInAnyOrder("One Stalls-A-1 1", "One Stalls-A-2 1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "Name,Seat,Order status|One,A1,Paid|Two,A2,Unpaid",
+        "Name,Section,Heads|One,Floor,4|Two,Floor,3",
+        "Name,Seat,Uwagi|One,A1,unpaid|Two,A2,unpaid"
+      })
+  void shouldAskByDefault(String list) {
+    assertThat(question(upload("", list))).isNotNull();
+    assertThat(booked()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Total Paid", "Amount Paid"})
+  void shouldBookTheGuestsOfAFreeEventInOneCall(String heading) {
+    succeeded(upload("", "Name,Seat," + heading + "|One,A1,0.00|Two,A2,0.00"));
+
+    assertThat(booked()).hasSize(2);
   }
 }

@@ -186,7 +186,9 @@ class OwnCodesTest {
   void shouldSayWhatItLeavesOut() {
     Response brought =
         succeeded(
-            bring("Our members|Code,Name,Town|M-1001,A member,Here|M-1001,,|,No code,|Total,2,"));
+            bring(
+                "Our members|Code,Name,Town|M-1001,A member,Here|M-1001,,Here|,No"
+                    + " code,Here|Total,2,"));
 
     assertThat(brought.list("notes"))
         .containsExactly(

@@ -61,7 +61,8 @@ class RememberedAnswersTest {
     succeeded(upload(answering("columns", "name,seat,status:tak=yes|nie=no"), list));
     createEvent();
 
-    assertThat(succeeded(upload("", list)).number("people")).isEqualTo(2);
+    assertThat(question(upload("", list))).isNotNull();
+    assertThat(succeeded(upload("ask=false", list)).number("people")).isEqualTo(2);
   }
 
   @Test

@@ -43,12 +43,12 @@ class UnclearListsTest {
   }
 
   @Test
-  void shouldGuessWithANoteUnlessItIsToAsk() {
+  void shouldGuessWithANoteOnlyWhenToldNotToAsk() {
     // The answers of the other tests are remembered for their headings.
     String list = RANG.replace("Platz", "Sitz");
-    assertThat(send("/v1/charts/rang?ask=true", list, "rang-1").status()).isEqualTo(422);
+    assertThat(send("/v1/charts/rang", list, "rang-1").status()).isEqualTo(422);
 
-    Response taken = send("/v1/charts/rang", list, "rang-2");
+    Response taken = send("/v1/charts/rang?ask=false", list, "rang-2");
 
     assertThat(taken.status()).isEqualTo(201);
     assertThat(taken.body()).contains("column 1 (Rang)", "It was read as the row.");
@@ -66,7 +66,7 @@ class UnclearListsTest {
   @ParameterizedTest
   @ValueSource(strings = {"/v1/charts/open", "/v1/drawings/preview"})
   void shouldNameTheQuestionsThatItDoesNotAsk(String path) {
-    Response taken = send(path, "Row,Seat,Rodzaj\nA,1,zwykłe\nA,2,loża\n", "open");
+    Response taken = send(path + "?ask=false", "Row,Seat,Rodzaj\nA,1,zwykłe\nA,2,loża\n", "open");
 
     assertThat(taken.status()).isBetween(200, 201);
     assertThat(taken.body())
