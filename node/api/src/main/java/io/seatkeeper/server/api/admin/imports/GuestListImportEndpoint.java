@@ -13,6 +13,7 @@ import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.imports.GuestBooker.PartyOrder;
+import io.seatkeeper.server.api.admin.lists.GuestImportMemory;
 import io.seatkeeper.server.api.admin.lists.ListImportBodies.BroughtGuests;
 import io.seatkeeper.server.api.admin.lists.ListImportBodies.ImportPreview;
 import io.seatkeeper.server.api.admin.lists.ListImportReport;

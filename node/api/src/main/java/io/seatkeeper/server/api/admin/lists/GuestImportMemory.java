@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.admin.imports;
+package io.seatkeeper.server.api.admin.lists;
 
 import io.seatkeeper.server.api.inventory.charts.ImportLimiter.Permit;
 
@@ -6,7 +6,7 @@ import io.seatkeeper.server.api.inventory.charts.ImportLimiter.Permit;
  * Reserves the heap for each stage of a guest import before that stage begins, so that a list that
  * cannot fit is rejected before anything is stored.
  */
-final class GuestImportMemory {
+public final class GuestImportMemory {
   /** A row while it is read and compared with the earlier imports. */
   private static final long ROW_BYTES = 1_500;
 
@@ -23,26 +23,26 @@ final class GuestImportMemory {
   private long rowBytes;
   private int reservedPlaces;
 
-  GuestImportMemory(Permit permit, int earlierOrders) {
+  public GuestImportMemory(Permit permit, int earlierOrders) {
     this.permit = permit;
     this.earlierOrders = earlierOrders;
   }
 
-  void reserveForRows(int rows) {
+  public void reserveForRows(int rows) {
     rowBytes = Math.max(rows, earlierOrders) * ROW_BYTES;
     reservedPlaces = rows + PLACES_PER_STEP;
     permit.reserve(rowBytes, ROW_BYTES + ORDER_BYTES + PLACE_BYTES, "rows");
   }
 
   /** One row can name a thousand seats. */
-  void reserveForPlaces(int placesSoFar) {
+  public void reserveForPlaces(int placesSoFar) {
     if (placesSoFar > reservedPlaces) {
       reservedPlaces = placesSoFar + PLACES_PER_STEP;
       permit.reserve(rowBytes + reservedPlaces * PLACE_BYTES, 2 * PLACE_BYTES, "seats");
     }
   }
 
-  void reserveForOrders(int orders, long places) {
+  public void reserveForOrders(int orders, long places) {
     long bytes = orders * ORDER_BYTES + places * PLACE_BYTES;
     permit.reserve(bytes, Math.max(ORDER_BYTES, bytes / Math.max(1, orders)), "new orders");
   }
