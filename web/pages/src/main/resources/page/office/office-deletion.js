@@ -27,7 +27,7 @@ export class OfficeDeletion extends OfficePart {
   remove(over) {
     this.dialog.close();
     return this.attempt(async () => {
-      await this.desk.delete(`${eventPath(this.event)}${over ? '?over=true' : ''}`, { 'seatkeeper-strict': 'true' });
+      await this.desk.delete(`${eventPath(this.event)}${over ? '?over=true' : ''}`);
       this.tell('changed', { known: null });
       const { event, evening } = this;
       this.say(text('deleted', { event: evening }), 'good', () => this.attempt(() => bringBack(this, event, evening)));

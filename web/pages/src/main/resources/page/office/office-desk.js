@@ -108,8 +108,8 @@ export class OfficeDesk {
     return this.ask('PATCH', path, body);
   }
 
-  delete(path, headers = {}) {
-    return this.ask('DELETE', path, undefined, undefined, { headers });
+  delete(path) {
+    return this.ask('DELETE', path);
   }
 
   /** One wish; asked again under the same key when nobody knows whether it was carried out. */

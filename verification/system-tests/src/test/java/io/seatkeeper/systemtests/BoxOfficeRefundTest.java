@@ -87,6 +87,7 @@ class BoxOfficeRefundTest {
 
   @Test
   void shouldOfferOnlyMoneyAfterTheEventWasDeleted() {
+    server.put(show.path("/sale/state"), "{'state':'paused'}");
     RequestOptions asOwner =
         RequestOptions.create().setHeader("Authorization", "Bearer " + server.secretKey());
     assertThat(clerk.page().request().delete(server.url(show.path("?over=true")), asOwner).ok())

@@ -293,6 +293,7 @@ final class FeatureGraph {
             charts.drawings(),
             charts.chartDetails(),
             events.deletedDocuments(),
+            events.deleter(),
             charts.chartUpdater(),
             cells.homeAssigner(),
             cells.replicator()));

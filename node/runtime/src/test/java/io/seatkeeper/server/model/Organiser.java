@@ -146,7 +146,7 @@ final class Organiser {
             });
   }
 
-  /** Deletes an event and brings it back. That is refused while its money is not settled. */
+  /** Deletes an event and brings it back. That is refused while it holds buyers' money. */
   static void deleteEvent(Run run) {
     Event event = run.pick(run.ledger.events);
     String owner = event.workspace.owner();
@@ -157,19 +157,41 @@ final class Organiser {
       run.refused(owner, delete, null, event.key);
       return;
     }
-    // Mails that still wait at a deletion are not sent.
-    run.eventually(() -> MailChecks.all(run));
-    if (run.changeUnless(
-            event.workspace.isLive() ? "PLACES_HELD" : "", owner, delete, null, event.key)
-        .isEmpty()) {
+    boolean ahead =
+        !event.starts.equals(Instant.MAX)
+            && event.starts.plus(Duration.ofHours(3)).isAfter(run.now());
+    boolean paid =
+        run.ledger
+            .tickets(each -> each.is(Stage.BOOKED) && !each.free)
+            .anyMatch(ticket -> ticket.event() == event);
+    if (ahead && paid) {
+      run.refused(owner, delete, null, event.key);
       return;
     }
-    OrderChecks.receipts(run);
-    Disturbances.replay(run, sent -> sent.isAbout(event));
-    run.change(owner, "PUT /v1/deleted-events/{event}", JsonObject.of("deleted", false), event.key);
+    // Mails that still wait at a deletion are not sent.
+    run.eventually(() -> MailChecks.all(run));
+    if (!event.cancelled) {
+      put(run, event, "/sale/state", JsonObject.of("state", "paused"));
+    }
+    // An order that has moved to another date still belongs to its first event.
+    String allowed =
+        (event.workspace.isLive() ? "PLACES_HELD" : "") + (ahead ? "|SHOW_TO_COME" : "");
+    if (run.changeUnless(allowed, owner, delete, null, event.key).isPresent()) {
+      undelete(run, event);
+    }
     if (!event.cancelled) {
       openSale(run, event);
     }
+  }
+
+  private static void undelete(Run run, Event event) {
+    OrderChecks.receipts(run);
+    Disturbances.replay(run, sent -> sent.isAbout(event));
+    run.change(
+        event.workspace.owner(),
+        "PUT /v1/deleted-events/{event}",
+        JsonObject.of("deleted", false),
+        event.key);
   }
 
   static void openSale(Run run, Event event) {

@@ -193,7 +193,9 @@ final class LoadEventSupply implements AutoCloseable {
     givenBack.clear();
     loadEvent = null;
     for (OverloadTestEvent each : old) {
-      callOrFail(caller, LoadHttpRequest.delete("/v1/events/" + each.key() + "?over=true"));
+      String event = "/v1/events/" + each.key();
+      callOrFail(caller, LoadHttpRequest.put(event + "/sale/state", "{\"state\":\"paused\"}"));
+      callOrFail(caller, LoadHttpRequest.delete(event + "?over=true"));
       // A node of an older build has forgotten it by now, and refuses.
       var _ = caller.call(LoadHttpRequest.delete("/v1/deleted-events/" + each.key()), () -> 0.5);
     }

@@ -8,7 +8,6 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 
 import io.seatkeeper.core.command.Command.BringEventBack;
-import io.seatkeeper.core.command.Command.DeleteEvent;
 import io.seatkeeper.core.command.Command.EventCommand;
 import io.seatkeeper.core.command.Command.ForgetEvent;
 import io.seatkeeper.core.command.GroupState;
@@ -18,18 +17,15 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.events.DeletionBodies.DeletedEvent;
 import io.seatkeeper.server.api.admin.events.DeletionBodies.DeletedEvents;
 import io.seatkeeper.server.api.admin.events.DeletionBodies.Deletion;
 import io.seatkeeper.server.api.admin.reconciliation.PendingSaleBlocks;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
@@ -52,10 +48,6 @@ import org.jspecify.annotations.Nullable;
 public final class DeletionEndpoints {
   private static final String DELETED = "/v1/deleted-events";
 
-  /** A header, because a new parameter would change the method's signature in generated clients. */
-  private static final String STRICT = "Seatkeeper-Strict";
-
-  private final TimeSource time;
   private final ShardRouter shards;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
@@ -71,15 +63,14 @@ public final class DeletionEndpoints {
       EventDetailsStore eventDetails,
       DeletedEventDocuments documents,
       PendingSaleBlocks blocks,
-      TimeSource time) {
+      EventDeleter deleter) {
     this.shards = shards;
     this.events = events;
     this.dispatcher = dispatcher;
     this.eventDetails = eventDetails;
     this.documents = documents;
     this.blocks = blocks;
-    this.time = time;
-    this.deleter = new EventDeleter(dispatcher);
+    this.deleter = deleter;
   }
 
   public List<Route> routes() {
@@ -109,54 +100,24 @@ public final class DeletionEndpoints {
   }
 
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
-    boolean over = parseFlag("over", exchange.query("over"), ProblemCode.QUERY_INVALID);
-    boolean strict = parseFlag(STRICT, exchange.header(STRICT), ProblemCode.REQUEST_MALFORMED);
+    boolean over = parseOver(exchange.query("over"));
     return dispatcher.retryWhileMoving(
         () -> {
           EventMetadata event = events.find(exchange);
           documents.requireDeletable(event);
-          Reply reply = strict ? deleteUnlessSelling(event, over) : deleter.delete(event, over);
+          Reply reply = deleter.delete(event, over);
           cleanUpUnlessMoving(() -> documents.releaseKey(event));
           return CommandDispatcher.withCausalToken(ApiResponse.empty(204), reply);
         });
   }
 
-  private static boolean parseFlag(String name, @Nullable String value, ProblemCode invalid) {
+  private static boolean parseOver(@Nullable String value) {
     if (value != null && !value.equals("true") && !value.equals("false")) {
-      throw Problem.of(invalid, "The value of " + name + " must be true or false.")
-          .withField(name)
+      throw Problem.of(ProblemCode.QUERY_INVALID, "The value of over must be true or false.")
+          .withField("over")
           .toException();
     }
     return "true".equals(value);
-  }
-
-  private Reply deleteUnlessSelling(EventMetadata event, boolean over) throws InterruptedException {
-    if (over
-        && event.shard().read(view -> CommandVersionGuard.hasPaidOrders(view, event.number()))) {
-      requireEventEnded(event);
-    }
-    return submit(event, new DeleteEvent(event.number(), over));
-  }
-
-  /** Verifies the caller's claim that the event is over, to protect buyers who have paid. */
-  private void requireEventEnded(EventMetadata event) throws InterruptedException {
-    ShowTimeParser parser =
-        ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record());
-    Instant end = parser.ends() == null ? parser.starts() : parser.ends();
-    if (end == null) {
-      return;
-    }
-    if (end.isAfter(time.instant())) {
-      throw Problem.of(
-              ProblemCode.SHOW_TO_COME,
-              "Event %s has paid orders and does not end until %s. If it will not"
-                      .formatted(event.key(), end)
-                  + " take place, cancel it, which refunds the buyers. If only its date is wrong,"
-                  + " correct that first.")
-          .toException();
-    }
-    // The event is over, even if nobody ended its sale.
-    deleter.pauseSale(event);
   }
 
   private Reply submit(EventMetadata event, EventCommand command) throws InterruptedException {

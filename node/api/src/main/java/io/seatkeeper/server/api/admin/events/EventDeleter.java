@@ -1,105 +1,102 @@
 package io.seatkeeper.server.api.admin.events;
 
-import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
-
-import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.DeleteEvent;
-import io.seatkeeper.core.command.Command.ReleaseObjects;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
-import io.seatkeeper.core.command.Selection;
-import io.seatkeeper.core.command.WaitingListCommand;
-import io.seatkeeper.core.command.WaitingListCommand.Mode;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventSchedule;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes an event that may still be on sale. */
+/** Deletes an event, unless buyers still depend on it. */
 public final class EventDeleter {
   private final CommandDispatcher dispatcher;
+  private final EventDetailsStore eventDetails;
+  private final TimeSource time;
 
-  public EventDeleter(CommandDispatcher dispatcher) {
+  EventDeleter(CommandDispatcher dispatcher, EventDetailsStore eventDetails, TimeSource time) {
     this.dispatcher = dispatcher;
+    this.eventDetails = eventDetails;
+    this.time = time;
   }
 
   /**
-   * Deletes the event; pauses its sale and releases its holds if they prevent that. The engine
-   * checks the orders first, so a deletion that is rejected because of them changes nothing.
+   * Deletes an event. A rejected deletion changes nothing.
    *
-   * @param over whether the event may have paid orders
+   * @param over the caller's claim that the event is over, which its date must not contradict
    */
   public Reply delete(EventMetadata event, boolean over) throws InterruptedException {
-    DeleteEvent delete = new DeleteEvent(event.number(), over);
+    Instant end = endOf(event);
+    if (over
+        && isAhead(end)
+        && event.shard().read(view -> CommandVersionGuard.hasPaidOrders(view, event.number()))) {
+      throw Problem.of(
+              ProblemCode.SHOW_TO_COME,
+              "Event %s has paid orders and does not end until %s. If it will not"
+                      .formatted(event.key(), end)
+                  + " take place, cancel it, which refunds the buyers. If only its date is wrong,"
+                  + " correct that first.")
+          .toException();
+    }
+    return submit(event, over, over && !end.isAfter(time.instant()));
+  }
+
+  /**
+   * Deletes an event for a client that has no way to end its sale first. Only a date that lies
+   * ahead then protects its bookings.
+   *
+   * @param clientsEnd the end by the client's own date; {@link Instant#MAX} for none
+   */
+  public void deleteAndEndSale(EventMetadata event, Instant clientsEnd)
+      throws InterruptedException {
+    submit(event, false, !isAhead(endOf(event)) && !isAhead(clientsEnd));
+  }
+
+  private Instant endOf(EventMetadata event) {
+    return EventSchedule.endTime(eventDetails.get(event.workspace(), event.key()).record());
+  }
+
+  private boolean isAhead(Instant end) {
+    return !end.equals(Instant.MAX) && end.isAfter(time.instant());
+  }
+
+  /** The engine checks the sale last, so it is paused only if nothing else is in the way. */
+  private Reply submit(EventMetadata event, boolean over, boolean endsSale)
+      throws InterruptedException {
+    Request delete = Request.unkeyed(new DeleteEvent(event.number(), over));
     try {
-      return submit(event, delete);
-    } catch (ProblemException refused) {
-      if (!refused.problem().is(Rejection.EVENT_SELLS)
-          && !refused.problem().is(Rejection.PLACES_HELD)) {
-        throw refused;
+      return dispatcher.submit(event, delete);
+    } catch (ProblemException rejected) {
+      if (!endsSale || !rejected.problem().is(Rejection.EVENT_SELLS)) {
+        throw rejected;
       }
     }
-    pauseSale(event);
-    // A released offer would count as declined, and the list would hold its places again.
-    if (event.shard().read(view -> hasOpenWaitingList(view.event(event.number())))) {
-      submit(event, new WaitingListCommand.SetWaitingList(event.number(), Mode.CLOSED));
-    }
-    for (ReleaseObjects release :
-        event.shard().read(view -> holdReleases(view.event(event.number())))) {
-      // A refusal means that the hold has ended meanwhile.
-      var _ = allowRejection(() -> dispatcher.submit(event, _ -> Request.unkeyed(release)));
-    }
-    return submit(event, delete);
+    pauseSale(dispatcher, event);
+    return dispatcher.submit(event, delete);
   }
 
   /** Pauses the sale if it is open or scheduled. Unlike a closed sale, it can be resumed. */
-  public void pauseSale(EventMetadata event) throws InterruptedException {
+  public static void pauseSale(CommandDispatcher dispatcher, EventMetadata event)
+      throws InterruptedException {
     if (event.shard().read(view -> isSelling(view.event(event.number())))) {
-      submit(event, new SetSaleState(event.number(), SaleState.PAUSED));
+      dispatcher.submit(event, Request.unkeyed(new SetSaleState(event.number(), SaleState.PAUSED)));
     }
-  }
-
-  private static boolean hasOpenWaitingList(@Nullable EventView event) {
-    return event != null && event.waitingList().header().mode() != Mode.CLOSED;
   }
 
   private static boolean isSelling(@Nullable EventView event) {
     return event != null
         && (event.sale().state() == SaleState.ON_SALE
             || event.sale().state() == SaleState.SCHEDULED);
-  }
-
-  private static List<ReleaseObjects> holdReleases(@Nullable EventView event) {
-    List<ReleaseObjects> releases = new ArrayList<>();
-    for (int object = 0; event != null && object < event.venue().objectCount(); object++) {
-      if (event.venue().areaOf(object) >= 0) {
-        for (AreaShareView share : event.areaShares(object)) {
-          if (share.token() != 0) {
-            releases.add(releaseCommand(event, share.token(), object, share.quantity()));
-          }
-        }
-      } else if (event.token(object) != 0) {
-        releases.add(releaseCommand(event, event.token(object), object, 1));
-      }
-    }
-    return releases;
-  }
-
-  private static ReleaseObjects releaseCommand(
-      EventView event, long token, int object, int quantity) {
-    Selection selection =
-        Selection.withQuantities(event.event(), new int[] {object}, new int[] {quantity});
-    return new ReleaseObjects(token, "", List.of(selection));
-  }
-
-  private Reply submit(EventMetadata event, Command command) throws InterruptedException {
-    return dispatcher.submit(event, Request.unkeyed(command));
   }
 }

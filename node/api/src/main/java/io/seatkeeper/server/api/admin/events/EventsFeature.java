@@ -33,6 +33,7 @@ public final class EventsFeature extends ApiFeature {
   private final EventCopier copier;
   private final EventIndex index;
   private final DeletedEventDocuments deletedDocuments;
+  private final EventDeleter deleter;
 
   public EventsFeature(
       ApiContext context,
@@ -78,11 +79,12 @@ public final class EventsFeature extends ApiFeature {
     addRoutes(endpoints.routes());
     index = new EventIndex(shards, context.readModel(), eventDetails);
     addRoutes(new EventListEndpoints(index, endpoints, context.time()).routes());
+    deleter = new EventDeleter(dispatcher, eventDetails, context.time());
     PendingSaleBlocks blocks =
         new PendingSaleBlocks(shards.catalogue(), context.restores(), dispatcher);
     addRoutes(
         new DeletionEndpoints(
-                shards, events, dispatcher, eventDetails, deletedDocuments, blocks, context.time())
+                shards, events, dispatcher, eventDetails, deletedDocuments, blocks, deleter)
             .routes());
     addRoutes(new SaleEndpoints(events, dispatcher, saleBodies).routes());
     copier =
@@ -126,6 +128,10 @@ public final class EventsFeature extends ApiFeature {
 
   public DeletedEventDocuments deletedDocuments() {
     return deletedDocuments;
+  }
+
+  public EventDeleter deleter() {
+    return deleter;
   }
 
   public EventIndex index() {

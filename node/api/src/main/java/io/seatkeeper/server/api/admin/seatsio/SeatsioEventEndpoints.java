@@ -67,6 +67,7 @@ final class SeatsioEventEndpoints {
   private final SeatsioConfigStore configs;
   private final EventShardAssigner assigner;
   private final DeletedEventDocuments documents;
+  private final EventDeleter deleter;
   private final TimeSource time;
 
   SeatsioEventEndpoints(
@@ -77,6 +78,7 @@ final class SeatsioEventEndpoints {
       SeatsioEvents events,
       SeatsioConfigStore configs,
       DeletedEventDocuments documents,
+      EventDeleter deleter,
       SeatsioHomes homes,
       SeatsioEventList eventList,
       TimeSource time) {
@@ -90,6 +92,7 @@ final class SeatsioEventEndpoints {
     this.events = events;
     this.configs = configs;
     this.documents = documents;
+    this.deleter = deleter;
     this.assigner = new EventShardAssigner(shards, eventDirectory, dispatcher, setups);
   }
 
@@ -314,11 +317,19 @@ final class SeatsioEventEndpoints {
     return ApiResponse.empty(204);
   }
 
-  /** Seats.io deletes an event despite its bookings. Here it can be restored for a month. */
+  /**
+   * Seats.io deletes an event despite its bookings, and its clients cannot pause a sale. That holds
+   * here only for their own events, and not before their date.
+   */
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
     EventMetadata metadata = events.findFresh(exchange);
     documents.requireDeletable(metadata);
-    new EventDeleter(dispatcher).delete(metadata, false);
+    Outer outer = events.attributesOf(metadata);
+    if (SeatsioEvents.nativeKey(metadata.workspace(), outer.key()).equals(metadata.key())) {
+      deleter.deleteAndEndSale(metadata, outer.end());
+    } else {
+      deleter.delete(metadata, false);
+    }
     documents.releaseKey(metadata);
     return ApiResponse.empty(204);
   }

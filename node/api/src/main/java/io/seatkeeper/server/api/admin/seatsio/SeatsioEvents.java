@@ -35,6 +35,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -86,7 +89,14 @@ public final class SeatsioEvents {
    * @param updatedOn the time of the last update through this API; null before the first
    */
   @Json
-  record Outer(String key, String date, boolean unnamed, @Nullable String updatedOn) {}
+  record Outer(String key, String date, boolean unnamed, @Nullable String updatedOn) {
+    /** When its date has ended in every time zone; {@link Instant#MAX} if it has none. */
+    Instant end() {
+      return date.isEmpty()
+          ? Instant.MAX
+          : LocalDate.parse(date).atTime(LocalTime.MAX).toInstant(ZoneOffset.ofHours(-12));
+    }
+  }
 
   private record CachedDetails(long revision, SeatsioChartObjects.Details details) {}
 

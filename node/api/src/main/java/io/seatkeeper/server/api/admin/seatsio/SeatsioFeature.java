@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.seatsio;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.cells.HomeAssigner;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
+import io.seatkeeper.server.api.admin.events.EventDeleter;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.ChartEndpoints;
 import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
@@ -18,6 +19,7 @@ public final class SeatsioFeature extends ApiFeature {
       DraftDrawingStore drawings,
       ChartDetailsStore chartDetails,
       DeletedEventDocuments deletedDocuments,
+      EventDeleter deleter,
       EventChartUpdater chartUpdater,
       HomeAssigner homeAssigner,
       GlobalDataReplicator replicator) {
@@ -59,6 +61,7 @@ public final class SeatsioFeature extends ApiFeature {
                 events,
                 configs,
                 deletedDocuments,
+                deleter,
                 homes,
                 eventList,
                 context.time())

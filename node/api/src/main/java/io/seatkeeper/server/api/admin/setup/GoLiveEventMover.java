@@ -94,7 +94,7 @@ final class GoLiveEventMover {
 
   /** Test payments are not real, so refunds are only recorded before the event is deleted. */
   private void deleteTestEvent(EventMetadata event) throws InterruptedException {
-    new EventDeleter(dispatcher).pauseSale(event);
+    EventDeleter.pauseSale(dispatcher, event);
     for (OrderView order : unsettledOrders(event)) {
       if (order.state() == OrderState.OPEN || order.state().isBooked()) {
         operations.cancel(orders.find(event, order.reference()), null);

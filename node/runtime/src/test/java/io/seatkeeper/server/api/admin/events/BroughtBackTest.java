@@ -19,10 +19,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nobody deletes an event in mid-sale, and what was deleted by mistake comes back. */
 @Tag("integration")
 class BroughtBackTest {
+  private static final String BOOKING = "{\"objects\":[\"Stalls-A-1\"]}";
+
   @Started private static TestServer server;
 
   private static void show(TestShop shop, Instant begins) {
@@ -38,26 +42,8 @@ class BroughtBackTest {
         .toList();
   }
 
-  private static Response deleteStrictly(TestServer node, String path) {
-    return node.send(
-        "DELETE", path + "?over=true", node.secretKey(), null, Map.of("Seatkeeper-Strict", "true"));
-  }
-
   private static Response bringBack(String event) {
     return server.put("/v1/deleted-events/" + event, "{\"deleted\":false}");
-  }
-
-  @Test
-  void shouldDeleteAnEventWhoseSaleWasNeverClosed() {
-    TestShop shop = TestShop.open(server, "unclosed");
-    shop.buy("Stalls-A-1");
-    show(shop, Instant.now().plus(Duration.ofDays(1)));
-
-    assertThat(server.delete(shop.path("?over=true")).status()).isEqualTo(204);
-
-    succeeded(bringBack("unclosed"));
-    assertThat(server.get(shop.path("")).json("saleState")).isEqualTo("paused");
-    assertThat(shop.status("Stalls-A-1")).isEqualTo("booked");
   }
 
   @Test
@@ -71,48 +57,71 @@ class BroughtBackTest {
   }
 
   @Test
-  void shouldReleaseTheHoldsOfALiveEventToDeleteIt(@TempDir Path other) {
+  void shouldKeepALiveEventWithHoldsOrBookings(@TempDir Path other) {
     try (TestServer live =
         TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
-      live.createEvent("gala");
-      String hold =
-          "{'holdToken':'%s','objects':['Stalls-A-1',{'label':'Floor','quantity':3}]}"
-              .formatted(live.token());
-      succeeded(live.post("/v1/events/gala/holds", hold.replace('\'', '"')));
-      assertThat(deleteStrictly(live, "/v1/events/gala").code()).isEqualTo("PLACES_HELD");
+      live.createEvent("held");
+      succeeded(new TestShop(live, "held", 0).hold(live.token(), "Stalls-A-1"));
+      live.createEvent("booked");
+      succeeded(live.post("/v1/events/booked/bookings", BOOKING));
 
-      assertThat(live.delete("/v1/events/gala?over=true").status()).isEqualTo(204);
+      for (String api : List.of("/v1", "/seatsio")) {
+        assertThat(live.delete(api + "/events/held").status()).isBetween(400, 409);
+        assertThat(live.delete(api + "/events/booked").status()).isBetween(400, 409);
+      }
+      assertThat(live.delete("/v1/events/held?over=true").code()).isEqualTo("PLACES_HELD");
+      assertThat(live.delete("/v1/events/booked?over=true").code()).isEqualTo("EVENT_SELLS");
+      assertThat(live.get("/v1/events/booked").json("saleState")).isEqualTo("on-sale");
     }
   }
 
   @Test
-  void shouldRefuseAStrictDeletionInMidSale() {
+  void shouldKeepABookedSeatsioEventUntilItsDateHasPassed(@TempDir Path other) {
+    try (TestServer live =
+        TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
+      live.createEvent("charted");
+      String event = "{\"chartKey\":\"house\",\"eventKey\":\"gala\",\"date\":\"2099-03-05\"}";
+      succeeded(live.post("/seatsio/events", event));
+      succeeded(live.post("/seatsio/events/gala/actions/book", BOOKING));
+      assertThat(live.delete("/seatsio/events/gala").status()).isBetween(400, 409);
+
+      succeeded(live.post("/seatsio/events/gala", "{\"date\":\"2020-03-05\"}"));
+
+      assertThat(live.delete("/seatsio/events/gala").status()).isEqualTo(204);
+    }
+  }
+
+  @Test
+  void shouldRefuseADeletionInMidSale() {
     TestShop shop = TestShop.open(server, "selling");
     shop.buy("Stalls-A-1");
 
-    Response refused = deleteStrictly(server, shop.path(""));
+    Response refused = server.delete(shop.path("?over=true"));
 
     assertThat(refused.code()).isEqualTo("EVENT_SELLS");
     assertThat(refused.status()).isEqualTo(409);
   }
 
-  @Test
-  void shouldRefuseAStrictDeletionOfAShowThatPeopleHavePaidForAndNotSeen() {
-    TestShop shop = TestShop.open(server, "tomorrow");
+  @ParameterizedTest
+  @ValueSource(ints = {-1, 24})
+  void shouldRefuseToDeleteAPaidShowThatHasNotEnded(int startsInHours) {
+    TestShop shop = TestShop.open(server, "in" + startsInHours);
     shop.buy("Stalls-A-1");
-    show(shop, Instant.now().plus(Duration.ofDays(1)));
+    show(shop, Instant.now().plus(Duration.ofHours(startsInHours)));
     shop.pause();
 
-    assertThat(deleteStrictly(server, shop.path("")).code()).isEqualTo("SHOW_TO_COME");
+    assertThat(server.delete(shop.path("?over=true")).code()).isEqualTo("SHOW_TO_COME");
   }
 
   @Test
-  void shouldDeleteAnEventWhoseShowIsOver() {
+  void shouldDeleteAnEventWhoseShowIsOverAlthoughItsSaleWasNeverClosed() {
     TestShop shop = TestShop.open(server, "yesterday");
     shop.buy("Stalls-A-1");
     show(shop, Instant.now().minus(Duration.ofDays(1)));
+    Map<String, String> formerOptIn = Map.of("Seatkeeper-Strict", "true");
 
-    succeeded(deleteStrictly(server, shop.path("")));
+    succeeded(
+        server.send("DELETE", shop.path("?over=true"), server.secretKey(), null, formerOptIn));
 
     assertThat(server.get(shop.path("")).code()).isEqualTo("EVENT_UNKNOWN");
   }

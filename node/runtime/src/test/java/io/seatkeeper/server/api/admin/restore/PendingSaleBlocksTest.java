@@ -207,7 +207,7 @@ class PendingSaleBlocksTest {
   }
 
   private void delete(String event) {
-    succeeded(scene.server.delete("/v1/events/" + event + "?over=true"));
+    new TestShop(scene.server, event, 0).delete();
   }
 
   private void undelete() {
