@@ -89,7 +89,7 @@ final class BuyerRules {
             .tickets(
                 other ->
                     other == order
-                        || (other.counted
+                        || ((other.counted || !other.is(Stage.OPEN))
                             && !other.is(Stage.ENDED)
                             && other.mail.startsWith(REGULAR)))
             .filter(ticket -> isLimited(run, ticket.event()))
@@ -135,7 +135,6 @@ final class BuyerRules {
                     order.reference);
               }
               order.mail = newAddress(run);
-              order.counted = true;
               if (!order.free && !run.fixture.limitsByMail() && run.random.nextBoolean()) {
                 JsonObject corrected =
                     run.changeOnce(

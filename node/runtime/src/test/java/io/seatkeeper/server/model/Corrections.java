@@ -63,7 +63,6 @@ final class Corrections {
                                       ? ticket.amount()
                                       : free.amount());
                               order.events.add(event);
-                              order.counted = true;
                               Fault.requireEqual(
                                   "an exchange keeps the ticket's type and price",
                                   run.read(order, "").getLong("total"),

@@ -156,7 +156,7 @@ final class Ledger {
     boolean byCard;
     boolean answered;
 
-    /** Whether it counts towards the limit by address. */
+    /** Whether it counts towards the limit by address while it is still open. */
     boolean counted;
 
     /** The file that it was imported from; otherwise empty. */

@@ -58,7 +58,7 @@ public final class CommandDispatcher {
     @Nullable Refused intercept(Shard shard, Command command) throws InterruptedException;
 
     /** Runs once this node has applied the command, and may fail the request. */
-    default void verify(Command command) {}
+    default void verify(Command command) throws InterruptedException {}
   }
 
   public CommandDispatcher(EventDirectory events, MetricRegistry metricRegistry, TimeSource time) {
@@ -256,7 +256,9 @@ public final class CommandDispatcher {
       throw new RejectedException(handleRejection(refused, targets), shard, reply);
     }
     awaitLocalApply(shard, reply);
-    listeners.forEach(listener -> listener.verify(request.command()));
+    for (BeforeCommand listener : listeners) {
+      listener.verify(request.command());
+    }
     return reply;
   }
 

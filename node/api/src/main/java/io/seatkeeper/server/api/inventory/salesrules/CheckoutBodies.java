@@ -44,7 +44,9 @@ public final class CheckoutBodies {
               "Whether buyers can no longer hold tickets once the event has ended. An event without"
                   + " an end time lasts three hours.")
           @Nullable Boolean closesAfterEvent,
-      @ApiDoc("Whether purchaseLimit also counts all of a buyer's orders with one email address.")
+      @ApiDoc(
+              "Whether a buyer must give an email address if there is a purchaseLimit. The limit"
+                  + " counts all orders of an address in any case.")
           @Nullable Boolean limitByMail,
       @ApiDoc(
               "Whether a buyer's payment is rejected until the seller's terms, if any, are"

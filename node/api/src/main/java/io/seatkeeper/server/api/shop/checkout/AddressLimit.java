@@ -4,6 +4,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -24,7 +25,9 @@ import io.seatkeeper.server.ticketing.personaldata.MailAddress;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -47,6 +50,7 @@ public final class AddressLimit implements MoveParticipant {
           OnGoLive.SKIP_SALES);
 
   private static final String REMOVED = "removed/";
+  private static final int BATCH = 200;
 
   private final OrderService orders;
   private final PersonalDataStore personalData;
@@ -83,20 +87,18 @@ public final class AddressLimit implements MoveParticipant {
   }
 
   static List<LimitedEvent> limitedEvents(EventMetadata near, List<Integer> events) {
-    return near.shard()
-        .read(
-            view ->
-                events.stream()
-                    .flatMap(number -> Stream.ofNullable(view.event(number)))
-                    .filter(event -> event.settings().purchaseLimit() > 0)
-                    .map(
-                        event ->
-                            new LimitedEvent(
-                                event.event(),
-                                event.key(),
-                                event.settings().purchaseLimit(),
-                                event.venue()))
-                    .toList());
+    return near.shard().read(view -> limitedEvents(view, events));
+  }
+
+  static List<LimitedEvent> limitedEvents(ShardView view, List<Integer> events) {
+    return events.stream()
+        .flatMap(number -> Stream.ofNullable(view.event(number)))
+        .filter(event -> event.settings().purchaseLimit() > 0)
+        .map(
+            event ->
+                new LimitedEvent(
+                    event.event(), event.key(), event.settings().purchaseLimit(), event.venue()))
+        .toList();
   }
 
   /**
@@ -123,11 +125,7 @@ public final class AddressLimit implements MoveParticipant {
           && totalQuantity(records, event) + event.quantityIn(order.order()) > event.limit) {
         throw limitExceeded(event.limit);
       }
-      int next =
-          records.isEmpty()
-              ? 1
-              : Integer.parseInt(records.getLast().key().substring(prefix.length())) + 1;
-      String key = own == null ? prefix + "%07d".formatted(next) : own.key();
+      String key = own == null ? recordKey(prefix, nextNumber(prefix, records)) : own.key();
       if (OrderOperations.tryRun(
           () ->
               personalData.store(
@@ -137,6 +135,55 @@ public final class AddressLimit implements MoveParticipant {
       }
       personalData.catchUp(workspace);
     }
+  }
+
+  /** Counts those orders that have an address but no record yet, even above the limit. */
+  void countMissing(EventMetadata near, LimitedEvent event, List<OrderView> wanted)
+      throws InterruptedException {
+    for (List<OrderView> batch : wanted.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
+      while (!OrderOperations.tryRun(
+          () -> personalData.apply(missingRecords(near, event, batch)), Rejection.PAPER_CHANGED)) {
+        personalData.catchUp(near.workspace());
+      }
+    }
+  }
+
+  private List<PersonalDataChange> missingRecords(
+      EventMetadata near, LimitedEvent event, List<OrderView> batch) {
+    String workspace = near.workspace();
+    Map<String, Integer> lastNumbers = new HashMap<>();
+    List<PersonalDataChange> changes = new ArrayList<>();
+    for (OrderView order : batch) {
+      String reference = order.reference();
+      PersonalDataStore.StoredBuyer kept = personalData.buyer(workspace, near.group(), reference);
+      String mail = kept == null ? "" : kept.buyer().mail();
+      if (mail.isEmpty()) {
+        continue;
+      }
+      String prefix = keyPrefix(near, event, mail);
+      List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
+      if (records.stream().noneMatch(record -> orderReference(record).equals(reference))) {
+        int number = lastNumbers.merge(prefix, nextNumber(prefix, records), (last, _) -> last + 1);
+        changes.add(
+            KIND.put(
+                workspace,
+                recordKey(prefix, number),
+                0,
+                retention.endWallMillis(workspace, event.key, true),
+                new Purchase(mail, reference, near.group())));
+      }
+    }
+    return changes;
+  }
+
+  private static int nextNumber(String prefix, List<PersonalDataRecord> records) {
+    return records.isEmpty()
+        ? 1
+        : Integer.parseInt(records.getLast().key().substring(prefix.length())) + 1;
+  }
+
+  private static String recordKey(String prefix, int number) {
+    return prefix + "%07d".formatted(number);
   }
 
   private static ProblemException limitExceeded(int limit) {
@@ -244,7 +291,7 @@ public final class AddressLimit implements MoveParticipant {
       }
     }
     for (List<PersonalDataChange> batch :
-        changes.stream().gather(Gatherers.windowFixed(200)).toList()) {
+        changes.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       personalData.apply(batch);
     }
   }

@@ -4,6 +4,8 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.watch.EventWatcher;
+import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
@@ -60,6 +62,19 @@ public final class CheckoutFeature extends ApiFeature {
                 holders)
             .routes());
     schedule(consents::start);
+    UncheckedOrders unchecked =
+        new UncheckedOrders(context.shards(), context.events(), personalData, addressLimit);
+    context.dispatcher().addListener(unchecked);
+    orders.hooks().onPayment(unchecked::beforePayment);
+    EventWatcher<Boolean> watcher =
+        EventWatcher.onPersonalDataLeader(
+            "purchase-limits",
+            context.shards(),
+            personalData,
+            context.time(),
+            Triggers.of().withOrders(),
+            unchecked::visit);
+    schedule(watcher::start);
     orders
         .hooks()
         .onExchange(

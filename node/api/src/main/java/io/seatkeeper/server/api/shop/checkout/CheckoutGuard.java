@@ -78,11 +78,11 @@ public final class CheckoutGuard {
 
   /** Whether an event's purchase limit needs the buyer's address. */
   public boolean needsAddress(EventMetadata event) {
-    return limitsByMail(event.workspace(), event.key())
+    return requiresAddress(event.workspace(), event.key())
         && event.readOr(false, (_, seen) -> seen.settings().purchaseLimit() > 0);
   }
 
-  private boolean limitsByMail(String workspace, String event) {
+  private boolean requiresAddress(String workspace, String event) {
     return Boolean.TRUE.equals(settings.get(workspace, event).record().limitByMail());
   }
 
@@ -102,20 +102,21 @@ public final class CheckoutGuard {
     String terms = Objects.requireNonNullElse(sellers.sellerOf(event.workspace()).terms(), "");
     Requirements required =
         new Requirements(
-            !limited.isEmpty(),
+            limited.stream().anyMatch(each -> requiresAddress(event.workspace(), each.key())),
             asked.stream().anyMatch(each -> Boolean.TRUE.equals(each.requiresTerms()))
                 && !terms.isEmpty(),
             asked.stream()
                 .flatMap(each -> each.questionsAsked().stream())
                 .filter(each -> Boolean.TRUE.equals(each.required()))
                 .toList());
-    if (required.firstMissing(null) == null) {
+    if (limited.isEmpty() && required.firstMissing(null) == null) {
       return;
     }
     Buyer buyer = buyerOf(order);
-    if (required.firstMissing(buyer) != null) {
+    if (required.firstMissing(buyer) != null
+        || (!limited.isEmpty() && addressOf(buyer).isEmpty())) {
       // Another node may have stored the buyer a moment ago.
-      personalData.catchUp(event.workspace());
+      personalData.awaitLatest();
       buyer = buyerOf(order);
     }
     String missing = required.firstMissing(buyer);
@@ -125,15 +126,20 @@ public final class CheckoutGuard {
               "The order needs " + missing + ". Send it in the payment's buyer.")
           .toException();
     }
-    for (AddressLimit.LimitedEvent each : limited) {
-      limit.countOrder(order, each, Objects.requireNonNull(buyer).mail(), true);
+    String mail = addressOf(buyer);
+    if (!mail.isEmpty()) {
+      for (AddressLimit.LimitedEvent each : limited) {
+        limit.countOrder(order, each, mail, true);
+      }
     }
   }
 
-  private List<AddressLimit.LimitedEvent> limitedEvents(LoadedOrder order) {
-    return AddressLimit.limitedEvents(order.event(), order.order().events()).stream()
-        .filter(each -> limitsByMail(order.event().workspace(), each.key()))
-        .toList();
+  private static String addressOf(@Nullable Buyer buyer) {
+    return buyer == null ? "" : buyer.mail();
+  }
+
+  private static List<AddressLimit.LimitedEvent> limitedEvents(LoadedOrder order) {
+    return AddressLimit.limitedEvents(order.event(), order.order().events());
   }
 
   /** Whether an address could also have the tickets of an order that has ended. */
@@ -147,9 +153,8 @@ public final class CheckoutGuard {
 
   /** Whether an address can still buy so many tickets for an event. */
   public boolean isWithinLimit(EventMetadata event, String mail, int tickets) {
-    return !limitsByMail(event.workspace(), event.key())
-        || AddressLimit.limitedEvents(event, List.of(event.number())).stream()
-            .allMatch(each -> limit.usedQuantity(event, each, mail) + tickets <= each.limit());
+    return AddressLimit.limitedEvents(event, List.of(event.number())).stream()
+        .allMatch(each -> limit.usedQuantity(event, each, mail) + tickets <= each.limit());
   }
 
   /**
@@ -223,7 +228,7 @@ public final class CheckoutGuard {
     /** The first thing that a buyer has not given; null for none. */
     @Nullable String firstMissing(@Nullable Buyer buyer) {
       CheckoutRecord given = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
-      if (address && (buyer == null || buyer.mail().isEmpty())) {
+      if (address && addressOf(buyer).isEmpty()) {
         return "the buyer's email address";
       }
       if (terms && given.terms() == null) {

@@ -4,6 +4,7 @@ import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestMailServer;
+import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -14,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
@@ -66,9 +68,70 @@ class CheckoutTest {
   }
 
   private static TestShop limitedToTwo(String event) {
-    TestShop shop = open(event, "{'limitByMail':true}");
+    return limitToTwo(TestShop.open(server, event));
+  }
+
+  private static TestShop limitToTwo(TestShop shop) {
     succeeded(server.patch(shop.path(""), "{\"settings\":{\"purchaseLimit\":2}}"));
     return shop;
+  }
+
+  @Test
+  void shouldCountTheOrdersFromBeforeTheLimit() {
+    TestShop shop = TestShop.open(server, "earlier");
+    succeeded(pay(shop, shop.order("Stalls-A-1"), "{'mail':'early@example.org'}"));
+    succeeded(pay(shop, shop.order("Stalls-A-2"), "{'mail':'Early+2@example.org'}"));
+
+    limitToTwo(shop);
+
+    assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'early@example.org'}").code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldCountTheOrdersOfAShopWithoutRejectingThem() {
+    TestShop shop = limitedToTwo("own-shop");
+    for (String seat : List.of("Stalls-A-1", "Stalls-A-2", "Stalls-A-3")) {
+      new TestResale(shop).sell("customer@example.org", seat);
+    }
+
+    assertThat(pay(shop, shop.order("Stalls-A-4"), "{'mail':'customer@example.org'}").code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldCountImportedOrders() {
+    TestShop shop = limitedToTwo("imported");
+    String list = "Name,Email,Seat\nGuest,guest@example.org,Stalls-A-1\n";
+    Map<String, String> headers = new HashMap<>(TestServer.freshKey());
+    headers.put("Content-Type", "text/csv");
+    succeeded(server.send("POST", shop.path("/guest-imports"), server.secretKey(), list, headers));
+    server.advanceUntil(
+        "it is counted",
+        Duration.ofSeconds(1),
+        () ->
+            server
+                .post("/v1/people/copy", "{\"mail\":\"guest@example.org\"}")
+                .body()
+                .contains("\"purchase\""));
+
+    assertThat(
+            pay(shop, shop.order("Stalls-A-2", "Stalls-A-3"), "{'mail':'guest@example.org'}")
+                .code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldRejectAnAddressAboveTheLimitThatIsAddedAfterPaying() {
+    TestShop shop = limitedToTwo("afterwards");
+    succeeded(pay(shop, shop.order("Stalls-A-1", "Stalls-A-2"), "{'mail':'late@example.org'}"));
+    Opened nameless = shop.buy("Stalls-A-3");
+
+    String body = JsonObject.of("key", nameless.key(), "mail", "late@example.org").encode();
+
+    assertThat(
+            server.send("PUT", buyerOf(shop, nameless), server.publicKey(), body, Map.of()).code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
   }
 
   @Test
@@ -154,8 +217,8 @@ class CheckoutTest {
   }
 
   @Test
-  void shouldRequireAnAddressWhereTheLimitCountsByIt() {
-    TestShop shop = limitedToTwo("nameless");
+  void shouldRequireAnAddressForTheLimitIfAskedTo() {
+    TestShop shop = limitToTwo(open("nameless", "{'limitByMail':true}"));
 
     assertThat(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS).code())
         .isEqualTo("CHECKOUT_INCOMPLETE");

@@ -1,0 +1,109 @@
+package io.seatkeeper.server.api.shop.checkout;
+
+import io.seatkeeper.core.command.Command;
+import io.seatkeeper.core.command.Command.UpdateEvent;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.OrderState;
+import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
+import io.seatkeeper.server.api.inventory.watch.EventVisit;
+import io.seatkeeper.server.api.shop.checkout.AddressLimit.LimitedEvent;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the orders that the checkout has not checked against a purchase limit: those of staff,
+ * shops and imports, and those from before the limit. A buyer's payment then needs no search.
+ */
+record UncheckedOrders(
+    ShardRouter shards, EventDirectory events, PersonalDataStore personalData, AddressLimit limit)
+    implements CommandDispatcher.BeforeCommand {
+
+  /** Counts an order that is about to be booked. Staff keep selling without personal data. */
+  void beforePayment(EventMetadata near, String reference) throws InterruptedException {
+    OrderView order =
+        near.shard()
+            .read(
+                view -> {
+                  OrderView found = view.order(near.number(), reference);
+                  return found == null
+                          || found.state() != OrderState.OPEN
+                          || AddressLimit.limitedEvents(view, found.events()).isEmpty()
+                      ? null
+                      : found;
+                });
+    if (order != null && personalData.isOpen()) {
+      for (LimitedEvent event : AddressLimit.limitedEvents(near, order.events())) {
+        limit.countMissing(near, event, List.of(order));
+      }
+    }
+  }
+
+  @Override
+  public @Nullable Refused intercept(Shard shard, Command command) {
+    return null;
+  }
+
+  /** The request that sets a limit ends only when the earlier orders count. */
+  @Override
+  public void verify(Command command) throws InterruptedException {
+    if (command instanceof UpdateEvent update
+        && Objects.requireNonNullElse(update.settings().purchaseLimit(), 0) > 0) {
+      Shard shard = shards.shardWithEvent(update.event());
+      EventMetadata event = shard == null ? null : findEvent(shard, update.event());
+      if (event != null) {
+        countBooked(event, event.shard().read(view -> view.orders(update.event())));
+      }
+    }
+  }
+
+  private @Nullable EventMetadata findEvent(Shard shard, int number) {
+    record Name(String workspace, String key) {}
+    Name name =
+        shard.read(
+            view -> {
+              EventView event = view.event(number);
+              return event == null ? null : new Name(event.workspace(), event.key());
+            });
+    return name == null ? null : events.findOrNull(WorkspaceScope.of(name.workspace()), name.key());
+  }
+
+  /**
+   * Counts imported orders, and once all others, in case an earlier release sold them or the
+   * request that set the limit was interrupted.
+   */
+  @Nullable Boolean visit(EventVisit visit, @Nullable Boolean counted) throws InterruptedException {
+    if (visit.isArchived()
+        || !visit.matches(
+            (_, event) ->
+                event.settings().purchaseLimit() > 0 && event.sale().state() != SaleState.CLOSED)) {
+      return null;
+    }
+    List<OrderView> orders =
+        counted == null
+            ? visit.allOrders()
+            : visit.changedOrders().stream().filter(ExternallyPaidOrders::includes).toList();
+    if (!orders.isEmpty()) {
+      countBooked(visit.findIn(events), orders);
+    }
+    return true;
+  }
+
+  private void countBooked(EventMetadata event, List<OrderView> orders)
+      throws InterruptedException {
+    for (LimitedEvent limited : AddressLimit.limitedEvents(event, List.of(event.number()))) {
+      limit.countMissing(
+          event, limited, orders.stream().filter(order -> order.state().isBooked()).toList());
+    }
+  }
+}
