@@ -5,7 +5,6 @@ import { language } from './language.js';
 import { eventPath } from './office-desk.js';
 import { OfficePart } from './office-part.js';
 import { office } from './office-style.js';
-import { ownZone } from './office-time.js';
 import { renderSettlement, sheetStyle } from './settlement-sheet.js';
 import { textsOf } from './texts.js';
 
@@ -65,7 +64,7 @@ export class OfficeBooks extends OfficePart {
 
   /** @param {string} ending */
   path(ending) {
-    const query = new URLSearchParams({ ...(!this.event && { from: this.from, until: this.until, timeZone: ownZone() }), ...(ending && { lang: language }) });
+    const query = new URLSearchParams({ ...(!this.event && { from: this.from, until: this.until }), ...(ending && { lang: language }) });
     return `${this.event ? eventPath(this.event, 'settlement') : '/v1/settlement'}${ending}?${query}`;
   }
 

@@ -25,6 +25,7 @@ import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptAmounts;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,12 +76,19 @@ public final class PaidOrders {
    * @param changes the amounts of its receipts, oldest first
    * @param shows looks up its events by number
    * @param lines maps its lines to their API form
+   * @param receiptDates the date on its receipt of a wall time
    */
   public record Account(
       OrderView order,
       List<ReceiptAmounts> changes,
       IntFunction<ReceiptEventDetails> shows,
-      Function<OrderLine, Line> lines) {}
+      Function<OrderLine, Line> lines,
+      LongFunction<LocalDate> receiptDates) {}
+
+  /** The time zone in which an event's receipts are dated now. */
+  public ZoneId zoneOf(EventMetadata event) {
+    return service.newBuilder(event.workspace(), event.shard()).eventDetails(event.number()).zone();
+  }
 
   /**
    * Visits each order that has or had tickets for an event.
@@ -158,7 +167,8 @@ public final class PaidOrders {
                       order,
                       builder.chargeHistory(order, its),
                       shows,
-                      line -> mapper.mapLines(List.of(line)).getFirst()));
+                      line -> mapper.mapLines(List.of(line)).getFirst(),
+                      wallMillis -> builder.receiptDate(order, wallMillis)));
             }
           }
         });

@@ -163,9 +163,7 @@ final class ReceiptBuilder {
           new Receipt(
               count == 0 ? first : ReceiptNumbers.correctionNumber(first, count),
               count == 0 ? null : first,
-              LocalDate.ofInstant(
-                      Instant.ofEpochMilli(issued), ZoneId.of(event.wordingAt(issued).timeZone()))
-                  .toString(),
+              receiptDate(order, issued).toString(),
               lines,
               orderTaxes == null ? null : taxSums(receiptAmounts),
               receiptAmounts.net(),
@@ -173,6 +171,12 @@ final class ReceiptBuilder {
               receiptAmounts.gross()));
     }
     return receipts;
+  }
+
+  /** The day at the venue on which an order's receipt was issued. */
+  LocalDate receiptDate(OrderView order, long issuedWallMillis) {
+    String zone = cachedEvent(order.event()).wordingAt(issuedWallMillis).timeZone();
+    return LocalDate.ofInstant(Instant.ofEpochMilli(issuedWallMillis), ZoneId.of(zone));
   }
 
   /** Returns the charges behind an order's receipts. Requires at least one revision. */

@@ -11,6 +11,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.shop.receipts.PaidOrders;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DailySales;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DayOfSales;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.TicketTypeSales;
@@ -28,9 +29,11 @@ import java.util.TreeMap;
 /** Sums an event's booked tickets by the day of their order, by ticket type and by source. */
 final class DailySalesEndpoint {
   private final EventDirectory events;
+  private final PaidOrders paidOrders;
 
-  DailySalesEndpoint(EventDirectory events) {
+  DailySalesEndpoint(EventDirectory events, PaidOrders paidOrders) {
     this.events = events;
+    this.paidOrders = paidOrders;
   }
 
   Route route() {
@@ -42,8 +45,9 @@ final class DailySalesEndpoint {
   }
 
   private ApiResponse read(Exchange exchange) {
-    ZoneId zone = SettlementEndpoints.parseTimeZone(exchange);
     EventMetadata event = events.find(exchange);
+    ZoneId zone =
+        SettlementEndpoints.parseTimeZone(exchange).orElseGet(() -> paidOrders.zoneOf(event));
     Map<String, DayOfSales> days = new TreeMap<>();
     Map<String, TicketTypeSales> types = new TreeMap<>();
     SourceTotals sources = new SourceTotals();

@@ -30,11 +30,14 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 
@@ -121,7 +124,8 @@ final class SettlementEndpoints {
         new SettlementTexts(texts, Objects.requireNonNullElse(exchange.query(LANGUAGE), "en"));
     String organiser = profiles.letterhead(exchange.credential().workspace()).name();
     return new SettlementWorkbook(
-            settlementTexts, days.isEmpty() ? ZoneOffset.UTC : parseTimeZone(exchange))
+            settlementTexts,
+            days.isEmpty() ? ZoneOffset.UTC : tillZones(exchange, settlement.sheets()).getFirst())
         .write(settlement, organiser, days)
         .toResponse("settlement-" + fileName);
   }
@@ -141,27 +145,50 @@ final class SettlementEndpoints {
   private Books dateRangeSettlement(Exchange exchange) throws InterruptedException {
     LocalDate from = parseDate(exchange, FROM);
     LocalDate until = parseDate(exchange, UNTIL);
-    ZoneId zone = parseTimeZone(exchange);
+    Optional<ZoneId> chosen = parseTimeZone(exchange);
     if (until.isBefore(from)) {
       throw Problems.invalidQuery(UNTIL, "The end date is before the start date. Swap them.");
     }
     String workspace = exchange.credential().workspace();
     Map<String, SettlementTotals> counts = new TreeMap<>();
-    LongPredicate days =
-        wallMillis -> {
-          LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), zone);
-          return !day.isBefore(from) && !day.isAfter(until);
+    Consumer<Account> count =
+        account -> {
+          LongPredicate days =
+              wallMillis -> {
+                LocalDate day =
+                    chosen
+                        .map(zone -> LocalDate.ofInstant(Instant.ofEpochMilli(wallMillis), zone))
+                        .orElseGet(() -> account.receiptDates().apply(wallMillis));
+                return !day.isBefore(from) && !day.isAfter(until);
+              };
+          addOrder(counts, account, days, _ -> true);
         };
-    runWithPermit(
-        () ->
-            paidOrders.forEachInDateRange(
-                workspace, from, until, account -> addOrder(counts, account, days, _ -> true)));
+    runWithPermit(() -> paidOrders.forEachInDateRange(workspace, from, until, count));
+    List<BooksSheet> sheets = toSheets(counts);
+    List<ZoneId> zones = tillZones(exchange, sheets);
     List<Till> open =
         tills.openBetween(
             workspace,
-            from.atStartOfDay(zone).toInstant(),
-            until.atTime(LocalTime.MAX).atZone(zone).toInstant());
-    return new Books(toSheets(counts), open);
+            Collections.min(
+                zones.stream().map(zone -> from.atStartOfDay(zone).toInstant()).toList()),
+            Collections.max(
+                zones.stream()
+                    .map(zone -> until.atTime(LocalTime.MAX).atZone(zone).toInstant())
+                    .toList()));
+    return new Books(sheets, open);
+  }
+
+  /** A till has no time zone of its own, so it follows the events that were sold. Never empty. */
+  private static List<ZoneId> tillZones(Exchange exchange, List<BooksSheet> sheets) {
+    List<ZoneId> ofEvents =
+        sheets.stream()
+            .flatMap(sheet -> sheet.evenings().stream())
+            .map(event -> ZoneId.of(event.timeZone()))
+            .distinct()
+            .toList();
+    return parseTimeZone(exchange)
+        .map(List::of)
+        .orElse(ofEvents.isEmpty() ? List.of(ZoneOffset.UTC) : ofEvents);
   }
 
   private void runWithPermit(Runnable count) {
@@ -201,9 +228,9 @@ final class SettlementEndpoints {
     }
   }
 
-  static ZoneId parseTimeZone(Exchange exchange) {
+  static Optional<ZoneId> parseTimeZone(Exchange exchange) {
     try {
-      return ZoneId.of(Objects.requireNonNullElse(exchange.query(ZONE), "UTC"));
+      return Optional.ofNullable(exchange.query(ZONE)).map(ZoneId::of);
     } catch (DateTimeException _) {
       throw Problems.invalidQuery(
           ZONE, "The time zone must be an IANA name, such as Europe/Berlin.");

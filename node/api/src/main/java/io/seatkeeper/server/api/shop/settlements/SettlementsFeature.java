@@ -23,6 +23,6 @@ public final class SettlementsFeature extends ApiFeature {
         new ReceiptLists(paidOrders, receipts, tills::paymentMethodOf, exportsOf(context))
             .routes());
     addRoutes(new SettlementEndpoints(paidOrders, tills, profiles, texts).routes());
-    addRoutes(List.of(new DailySalesEndpoint(context.events()).route()));
+    addRoutes(List.of(new DailySalesEndpoint(context.events(), paidOrders).route()));
   }
 }

@@ -23,6 +23,8 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What bookkeepers get agrees with receipts and tills, whatever became of the orders. A failure of
@@ -298,5 +300,26 @@ class SettlementTest {
     return all(new JsonObject(server.get("/v1/refunds-due").body()), "items").stream()
         .mapToLong(order -> order.getLong("refundDue"))
         .sum();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Pacific/Kiritimati", "Pacific/Pago_Pago"})
+  void shouldCountASaleOnTheDateOfItsReceipt(String zone) {
+    // At any time, one of these two zones has another date than UTC.
+    TestShop shop = TestShop.open(server, "far" + zone.length());
+    succeeded(
+        server.put(
+            shop.path("/show"),
+            JsonObject.of("startsAt", "2099-03-05T19:30:00Z", "timeZone", zone).encode()));
+    String receipt = shop.path("/orders/" + shop.buy("Stalls-A-1").order() + "/receipt");
+    String date =
+        new JsonObject(server.get(receipt).body())
+            .getJsonArray("receipts")
+            .getJsonObject(0)
+            .getString("date");
+
+    assertThat(server.get("/v1/settlement?from=%1$s&until=%1$s".formatted(date)).body())
+        .contains(shop.event());
+    assertThat(server.get(shop.path("/daily-sales")).body()).contains(date);
   }
 }
