@@ -4,6 +4,7 @@ import { OfficePart } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { formatTotal } from './overview-sales.js';
+import { mailsWait } from './setup-words.js';
 import { textsOf } from './texts.js';
 
 const text = textsOf('office');
@@ -14,7 +15,7 @@ const POLL_MILLIS = 60_000;
 
 /** What somebody has to act on for an event; nothing while all is well. */
 export class OverviewAttention extends OfficePart {
-  static properties = { event: {}, figures: { attribute: false }, disputes: { state: true }, mails: { state: true } };
+  static properties = { event: {}, figures: { attribute: false }, disputes: { state: true }, mails: { state: true }, mailsWait: { state: true } };
 
   static styles = [office, css`
     :host { display: contents; }
@@ -33,6 +34,7 @@ export class OverviewAttention extends OfficePart {
     this.disputes = [];
     /** @type {Problem[]} */
     this.mails = [];
+    this.mailsWait = false;
   }
 
   connectedCallback() {
@@ -40,6 +42,9 @@ export class OverviewAttention extends OfficePart {
     this.repeat(POLL_MILLIS, async () => (this.disputes = (await this.read('/v1/disputes')).filter(({ state }) => state === 'open')));
     if (this.desk.session?.role !== 'reader') {
       this.repeat(POLL_MILLIS, async () => (this.mails = (await this.read('/v1/mails/failures')).filter(({ order }) => order)));
+    }
+    if (this.desk.session?.role === 'owner' && this.desk.session.mode === 'live') {
+      this.repeat(POLL_MILLIS, async () => (this.mailsWait = mailsWait(await this.desk.get('/v1/connections'))));
     }
   }
 
@@ -58,6 +63,7 @@ export class OverviewAttention extends OfficePart {
     const item = (/** @type {string} */ words, /** @type {string} */ href) => html`<a href=${href}><span>${words}</span> <b>${text('attention.review')}</b></a>`;
     const items = [
       figures?.soldTwice && item(`${text('soldTwice')}: ${text('stopTheSale')}`, eventPlace(event, 'monitor')),
+      this.mailsWait && item(text('attention.mailsWait'), '#/connections'),
       disputes.length > 0 && item(text('attention.disputes', { count: disputes.length }), '#/refunds'),
       refundDue && item(text('attention.refunds', { money: refundDue }), '#/refunds'),
       mails.length > 0 && item(text('attention.mails', { count: mails.length }), listsMails ? '#/connections' : eventPlace(event, 'orders', mails[0].order)),

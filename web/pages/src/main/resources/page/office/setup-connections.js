@@ -8,7 +8,7 @@ import { ownZone } from './office-time.js';
 import './setup-failed-mails.js';
 import './setup-mail.js';
 import './setup-methods.js';
-import { renderSet, text } from './setup-words.js';
+import { mailsWait, renderSet, text } from './setup-words.js';
 import { linked } from './text-link.js';
 
 const PATH = '/v1/connections';
@@ -77,6 +77,7 @@ export class SetupConnections extends OfficePart {
     const live = this.desk.session.mode === 'live';
     return html`<div class="stack"><h1>${text('connections')}</h1>
       ${state.real && !live ? html`<p class="notice">${text('realElsewhere')}</p>` : nothing}
+      ${mailsWait(state) ? html`<p class="notice warn" id="mails-wait" role="status">${text('mailsWait')}</p>` : nothing}
       <div class="columns"><div class="stack">${this.renderAddress(state.address)} ${this.renderCards(state, live)}
         <setup-methods .desk=${this.desk} .connection=${[state.cards.publishable, this.cardsSaved, state.address.address].join()}></setup-methods></div>
         <setup-mail .desk=${this.desk} .mail=${state.mail}></setup-mail></div>

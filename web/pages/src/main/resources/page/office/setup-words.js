@@ -12,3 +12,11 @@ export const text = textsOf('setup');
 export function renderSet(setBy) {
   return pill({ word: text(`setBy.${setBy}`), sign: setBy === 'nobody' ? '○' : '✓', tone: setBy === 'nobody' ? 'quiet' : 'good' });
 }
+
+/**
+ * Whether emails are held back, because their links have no address.
+ * @param {{mail: {setBy: string}, address: {address: string}}} connections
+ */
+export function mailsWait({ mail, address }) {
+  return mail.setBy !== 'nobody' && !address.address;
+}

@@ -102,9 +102,10 @@ export class StartSale extends OfficePart {
    */
   async isWanted(priced) {
     const real = this.desk.session.mode === 'live';
-    const [seller, { mail, cards }] = await Promise.all([this.desk.get('/v1/seller'), this.desk.get('/v1/connections')]);
+    const [seller, { mail, cards, address }] = await Promise.all([this.desk.get('/v1/seller'), this.desk.get('/v1/connections')]);
     const lacks = lacksOf({
-      dated: Boolean(this.show.startsAt), priced: true, real, seller, payable: !real || !priced || cards.setBy !== 'nobody' || Boolean(this.template?.ways), mails: mail.setBy !== 'nobody',
+      dated: Boolean(this.show.startsAt), priced: true, real, seller, payable: !real || !priced || cards.setBy !== 'nobody' || Boolean(this.template?.ways),
+      mails: mail.setBy !== 'nobody' && Boolean(address.address),
     });
     const warning = /** @type {import('./sale-warning.js').SaleWarning} */ (this.renderRoot.querySelector('sale-warning'));
     return warning.allows(lacks, eveningName({ name: this.field('name').value.trim(), ...this.show }));

@@ -1,7 +1,9 @@
 package io.seatkeeper.server.text;
 
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Parses a page's URL as people type it. */
@@ -30,6 +32,20 @@ public final class UrlInput {
           && ("https".equals(uri.getScheme()) || "http".equals(uri.getScheme()));
     } catch (URISyntaxException _) {
       return false;
+    }
+  }
+
+  /** Whether a URL leads to the machine of whoever opens it. Looks up no name. */
+  public static boolean isLoopback(String address) {
+    if (!isWebUrl(address)) {
+      return false;
+    }
+    String host = URI.create(address).getHost().toLowerCase(Locale.ROOT);
+    try {
+      InetAddress literal = InetAddress.ofLiteral(host);
+      return literal.isLoopbackAddress() || literal.isAnyLocalAddress();
+    } catch (IllegalArgumentException _) {
+      return host.matches("(.+\\.)?localhost(\\.localdomain)?\\.?");
     }
   }
 }

@@ -1,5 +1,9 @@
 package io.seatkeeper.server.mail;
 
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.text.UrlInput;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +16,7 @@ public final class ActiveMailServer {
   private volatile @Nullable MailSettings chosen;
   private volatile String chosenPagesUrl = "";
   private volatile Predicate<String> permitted = _ -> true;
+  private volatile BooleanSupplier live = () -> false;
 
   /**
    * Creates the holder, with no server chosen yet.
@@ -33,9 +38,33 @@ public final class ActiveMailServer {
     chosenPagesUrl = pages;
   }
 
-  /** Sets the rule for which workspaces may use the mail server. */
-  public void restrictTo(Predicate<String> workspaces) {
+  /**
+   * Sets the rules that depend on the workspaces.
+   *
+   * @param workspaces those that may use the mail server
+   * @param isLive whether there is a live workspace
+   */
+  public void restrictTo(Predicate<String> workspaces, BooleanSupplier isLive) {
     permitted = workspaces;
+    live = isLive;
+  }
+
+  /**
+   * Whether emails may link to an origin. In live mode, only the operator's configuration can
+   * choose a loopback address, because no buyer could open it. Not for event loops.
+   */
+  public boolean mayLinkTo(String origin) {
+    return !origin.isEmpty() && (isFixed() || !UrlInput.isLoopback(origin) || !live.getAsBoolean());
+  }
+
+  /** Rejects an email that would be sent at once, unless it may link to its origin. */
+  public void requireLinkable(String origin) {
+    if (!mayLinkTo(origin)) {
+      throw Problem.of(
+              ProblemCode.MAIL_NOT_POSSIBLE,
+              "Emails need the public address of your pages for their links. Set it first.")
+          .toException();
+    }
   }
 
   /** Whether a workspace may use the mail server and see its settings. Not for event loops. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param from the sender's address
  * @param fromName the sender's display name; may be empty
  * @param replyTo the Reply-To address; empty for the sender's
- * @param pages the pages' public URL, without a trailing slash
+ * @param pages the pages' public URL, without a trailing slash; empty while there is none
  * @param tokenFile a file with an OAuth 2 access token, read at each login; null for a password
  */
 public record MailSettings(

@@ -130,7 +130,8 @@ final class IntegrationSettingsEndpoints {
         "Enter both user and password, or neither. Changing the server or user requires the"
             + " password again.");
     requireNotInConfigFile(mailServer.isFixed(), "mail");
-    if (mailServer.pagesUrl().isEmpty()) {
+    if (!mailServer.mayLinkTo(mailServer.pagesUrl())
+        && mailServer.mayLinkTo(exchange.buyersOrigin())) {
       // Links in emails default to this request's origin.
       storeSetting(
           exchange,
@@ -200,11 +201,17 @@ final class IntegrationSettingsEndpoints {
     requireNotInConfigFile(!again && !acme.name().isEmpty(), "https");
     requireNotInConfigFile(typed.wantsCertificate() && !acme.allowed(), "https' or 'http.tls");
     requireNotInConfigFile(!typed.wantsCertificate() && mailServer.isFixed(), "mail.pages");
+    String site = Objects.requireNonNull(address);
+    require(
+        mailServer.mayLinkTo(typed.wantsCertificate() ? acme.origin(site) : site),
+        "/address",
+        "Buyers cannot open this address, because it leads to their own device. Enter the site's"
+            + " public host name, such as tickets.example.org.");
     return storeSetting(
         exchange,
         store.address,
         IntegrationSettingsStore.ADDRESS,
-        new WebAddress(Objects.requireNonNull(address), typed.certificate()));
+        new WebAddress(site, typed.certificate()));
   }
 
   /** This node applies the setting before it responds; the others do within a second. */
@@ -236,14 +243,13 @@ final class IntegrationSettingsEndpoints {
 
   private ApiResponse settingsResponse(Exchange exchange) {
     Credential caller = exchange.credential();
-    boolean real = store.workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
     return ApiResponse.json(
         200,
         new Connections(
             mailState(caller.workspace()),
             cardState(caller.mode()),
             addressState(),
-            real,
+            store.isLive(),
             goLive.isUnderWay(caller.workspace())));
   }
 

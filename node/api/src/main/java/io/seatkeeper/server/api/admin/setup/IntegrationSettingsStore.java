@@ -105,7 +105,11 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     this.cards = stores.of(KIND.withType(CardKeys.class, CardKeys.NONE));
     this.address = stores.of(KIND.withType(WebAddress.class, WebAddress.NONE));
     this.certificate = stores.of(KIND.withType(StoredCertificate.class, StoredCertificate.NONE));
-    mailServer.restrictTo(this::maySendMail);
+    mailServer.restrictTo(this::maySendMail, this::isLive);
+  }
+
+  boolean isLive() {
+    return workspaces().stream().anyMatch(workspace -> workspace.mode() == Mode.LIVE);
   }
 
   /**
@@ -135,11 +139,12 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
 
   /** Applies the stored settings on this node. */
   synchronized void refresh() {
-    String pages = publicOrigin();
+    String origin = publicOrigin();
+    String pages = mailServer.mayLinkTo(origin) ? origin : "";
     MailAccount account = readClusterSetting(mail, MAIL).record();
     String password = keyring.open(orEmpty(account.password()));
     mailServer.choose(
-        account.host().isEmpty() || pages.isEmpty() || password == null
+        account.host().isEmpty() || password == null
             ? null
             : toMailSettings(account.withPassword(password), pages),
         pages);

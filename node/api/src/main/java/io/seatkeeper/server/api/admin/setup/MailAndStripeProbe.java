@@ -84,6 +84,7 @@ final class MailAndStripeProbe {
               ProblemCode.MAIL_NOT_POSSIBLE, "No mail server is configured. Set one up first.")
           .toException();
     }
+    mailServer.requireLinkable(settings.pages());
     EmailTexts emailTexts =
         new EmailTexts(texts, IntegrationSettingsStore.orEmpty(wanted.language()));
     EmailBody body =

@@ -154,7 +154,7 @@ public final class SetupBodies {
   @ResponseSchema
   public record AddressState(
       @ApiDoc(BY) @FieldLimits(allowed = {"nobody", "owner", "configuration"}) String setBy,
-      @ApiDoc("Empty if not set.") String address,
+      @ApiDoc("Empty if not set. Emails wait until it is.") String address,
       @ApiDoc(
               "`forbidden`: disallowed by the configuration. `asked`: requested but not issued"
                   + " yet.")

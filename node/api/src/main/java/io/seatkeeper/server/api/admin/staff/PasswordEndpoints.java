@@ -126,7 +126,7 @@ final class PasswordEndpoints {
     if (!emails.canSend()) {
       throw Problem.of(
               ProblemCode.MAIL_NOT_POSSIBLE,
-              "No mail server is set up. Use a recovery code, or ask an owner for a new"
+              "Email is not set up. Use a recovery code, or ask an owner for a new"
                   + " invitation.")
           .toException();
     }

@@ -53,7 +53,7 @@ final class StaffEmails {
   }
 
   boolean canSend() {
-    return server.isEnabled();
+    return server.isEnabled() && server.mayLinkTo(server.pagesUrl());
   }
 
   /**
@@ -64,7 +64,9 @@ final class StaffEmails {
    */
   boolean send(StoredAccount to, String kind, @Nullable String token) throws InterruptedException {
     MailSettings settings = server.settings();
-    if (settings == null || restores.isQuarantined()) {
+    if (settings == null
+        || restores.isQuarantined()
+        || (token != null && !server.mayLinkTo(settings.pages()))) {
       return false;
     }
     StaffAccount account = to.account();

@@ -36,6 +36,11 @@ final class MailTransport implements AutoCloseable {
     return session;
   }
 
+  /** Whether emails must wait, because there is no address that they could link to. */
+  boolean lacksAddress(Session with) {
+    return !activeMailServer.mayLinkTo(with.settings.pages());
+  }
+
   Optional<SmtpClient> smtpClient() {
     return Optional.ofNullable(currentSession()).map(Session::server);
   }

@@ -71,6 +71,7 @@ public final class OutboxSender implements AutoCloseable {
   private volatile long leadsSinceNanos;
   private volatile boolean leads;
   private volatile boolean throttled;
+  private boolean waitsForAddress;
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong rejected = new AtomicLong();
   private final AtomicLong rateLimited = new AtomicLong();
@@ -131,7 +132,14 @@ public final class OutboxSender implements AutoCloseable {
               .flatMap(mailOutbox::queuedMails)
               .filter(mail -> !abandoned.isOnHold(mail) && !isMoving(mail)));
     }
-    return time.nanos() - leadsSinceNanos >= handover.toNanos() && dispatchDueMails();
+    boolean waited = waitsForAddress;
+    waitsForAddress = session != null && transport.lacksAddress(session);
+    if (waitsForAddress && !waited) {
+      LOG.warn("Emails wait until the pages have a public address. Enter it in the box office.");
+    }
+    return !waitsForAddress
+        && time.nanos() - leadsSinceNanos >= handover.toNanos()
+        && dispatchDueMails();
   }
 
   private boolean dispatchDueMails() throws InterruptedException {
@@ -219,7 +227,10 @@ public final class OutboxSender implements AutoCloseable {
   private @Nullable Delay send(Waiting mail, Delay before, MailConnection connection)
       throws InterruptedException {
     MailTransport.Session session = transport.currentSession();
-    if (session == null || isMoving(mail) || !mailOutbox.isStillQueued(mail)) {
+    if (session == null
+        || transport.lacksAddress(session)
+        || isMoving(mail)
+        || !mailOutbox.isStillQueued(mail)) {
       return Delay.NONE;
     }
     if (!globalDelay.hasElapsed(time.nanos())) {

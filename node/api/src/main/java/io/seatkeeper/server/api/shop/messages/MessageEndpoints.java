@@ -165,9 +165,11 @@ final class MessageEndpoints {
     String language = Objects.requireNonNullElse(draft.language(), "en");
     EmailBody body = messages.preview(event, draft.text(), language, exchange.buyersOrigin());
     if (draft.testTo() != null) {
+      MailSettings settings = requireMailServer(event);
+      mailServer.requireLinkable(exchange.buyersOrigin());
       SmtpClient.SendResult answer =
           DirectMail.send(
-              requireMailServer(event),
+              settings,
               MailAddress.parseOptional(draft.testTo(), "/testTo"),
               subject,
               body,

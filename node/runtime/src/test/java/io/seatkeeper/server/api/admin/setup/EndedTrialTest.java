@@ -132,6 +132,7 @@ class EndedTrialTest {
 
   @Test
   void shouldSendNoMailForTheTrial() {
+    succeeded(send("PUT", "/v1/connections/address", live, "{'address':'tickets.example'}"));
     succeeded(send("PUT", "/v1/connections/mail", live, smtp.account()));
     TestShop shop = TestShop.open(server, "practice");
     TestShop.Opened order = shop.order("Stalls-A-1");
