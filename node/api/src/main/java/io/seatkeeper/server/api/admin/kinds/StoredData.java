@@ -35,6 +35,7 @@ import io.seatkeeper.server.api.shop.changes.WebhookStore;
 import io.seatkeeper.server.api.shop.checkout.AddressLimit;
 import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
 import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
+import io.seatkeeper.server.api.shop.mailguard.OrderAddressQuota;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.shop.mails.EventReminders;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
@@ -160,6 +161,7 @@ public final class StoredData {
               MailOutbox.UNSENT,
               UndeliveredMails.KIND,
               AddressLimit.KIND,
+              OrderAddressQuota.KIND,
               MarketingConsents.KIND,
               WaitingContacts.KIND,
               PromoCodeHolderStore.KIND,

@@ -9,6 +9,7 @@ import static io.seatkeeper.server.route.RouteScope.ORDER;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.NEEDS_LINK_KEY;
 
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
@@ -240,6 +241,13 @@ public final class BuyerEndpoints {
     boolean bought = found.isBought();
     boolean byBuyer = !exchange.credential().secret();
     String earlier = before == null ? "" : before.buyer().mail();
+    // An open order sends no email, so its address can be corrected freely.
+    if (byBuyer
+        && found.order().state() != OrderState.OPEN
+        && !mail.isEmpty()
+        && !earlier.equalsIgnoreCase(mail)) {
+      mailGuard.admitNewAddress(found);
+    }
     if (!earlier.equalsIgnoreCase(mail) && (bought || !earlier.isEmpty())) {
       checkoutGuard.changeAddress(found, earlier, mail, byBuyer);
     }

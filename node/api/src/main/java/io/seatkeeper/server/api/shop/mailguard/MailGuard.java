@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mailguard.MailAllowances.Limit;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the emails that anybody can cause without a secret key. An address stops counting once its
- * owner confirms it, so a real crowd does not reach the limits. Each node counts in memory.
+ * owner confirms it, so a real crowd does not reach the limits. Each node counts the hourly limits
+ * in memory.
  */
 public final class MailGuard {
   /** The network of the node's own machine. */
@@ -38,11 +40,14 @@ public final class MailGuard {
   private final MailAllowances allowances = new MailAllowances();
   private final TrustedProxies proxies;
   private final ApiKeyCache keys;
+  private final OrderAddressQuota addresses;
   private final TimeSource time;
 
-  public MailGuard(TrustedProxies proxies, ApiKeyCache keys, TimeSource time) {
+  public MailGuard(
+      TrustedProxies proxies, ApiKeyCache keys, OrderAddressQuota addresses, TimeSource time) {
     this.proxies = proxies;
     this.keys = keys;
+    this.addresses = addresses;
     this.time = time;
   }
 
@@ -93,6 +98,15 @@ public final class MailGuard {
           .retryAfter(seconds)
           .toException();
     }
+  }
+
+  /**
+   * Counts a further address that the holder of an order or a ticket has entered.
+   *
+   * @throws io.seatkeeper.server.problem.ProblemException if the order has had too many
+   */
+  public void admitNewAddress(LoadedOrder order) throws InterruptedException {
+    addresses.acquire(order);
   }
 
   /**

@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.mailguard.OrderAddressQuota;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderSearch;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -55,7 +56,12 @@ public final class MailsFeature extends ApiFeature {
       TicketService tickets,
       ApiKeyCache keys,
       Duration handover) {
-    mailGuard = new MailGuard(context.proxies(), keys, context.time());
+    mailGuard =
+        new MailGuard(
+            context.proxies(),
+            keys,
+            new OrderAddressQuota(context.personalData(), retention),
+            context.time());
     PersonalDataStore personalData = context.personalData();
     MailOutbox outbox = new MailOutbox(personalData, context.time());
     abandonedMails = new AbandonedMails(context.restores(), personalData, outbox);

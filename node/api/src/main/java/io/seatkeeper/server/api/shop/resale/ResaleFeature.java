@@ -100,6 +100,7 @@ public final class ResaleFeature extends ApiFeature {
             disputes,
             context.restores().laterSales(),
             notifications,
+            mailGuard,
             details);
     recipients =
         new RecipientNotifications(

@@ -11,6 +11,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
@@ -75,6 +76,7 @@ final class TransferService {
   private final DisputeStore disputes;
   private final LaterSales laterSales;
   private final NotificationService notifications;
+  private final MailGuard mailGuard;
   private final OrderEventDetails details;
   private final TicketRecipientStore recipients;
   private final SecureRandom random = new SecureRandom();
@@ -94,6 +96,7 @@ final class TransferService {
       DisputeStore disputes,
       LaterSales laterSales,
       NotificationService notifications,
+      MailGuard mailGuard,
       OrderEventDetails details) {
     this.personalData = personalData;
     this.time = time;
@@ -109,6 +112,7 @@ final class TransferService {
     this.disputes = disputes;
     this.laterSales = laterSales;
     this.notifications = notifications;
+    this.mailGuard = mailGuard;
     this.details = details;
     this.recipients = new TicketRecipientStore(personalData);
   }
@@ -128,6 +132,9 @@ final class TransferService {
         }
         return;
       }
+    }
+    if (!byStaff) {
+      mailGuard.admitNewAddress(ticket.order());
     }
     EventMetadata event = ticket.order().event();
     boolean numbered =

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -128,6 +129,31 @@ class OutsiderMailTest {
     succeeded(server.delete(entries + "/" + entry));
 
     assertThat(server.get(FAILURES).list("items")).isEmpty();
+  }
+
+  @Test
+  void shouldLimitTheAddressesOfOneOrderForGood() {
+    TestResale resale = new TestResale(shop);
+    TestShop.Opened order = resale.sell("ada@example.org", "A-1");
+    String ticket = resale.tickets(order).getFirst().getString("ticket");
+    String transfer = resale.path(order, "/tickets/" + ticket + "/transfer");
+    IntFunction<String> to =
+        friend -> JsonObject.of("key", order.key(), "mail", friend + "@example.org").encode();
+    IntStream.range(0, 15)
+        .forEach(friend -> succeeded(resale.anonymous("PUT", transfer, to.apply(friend))));
+
+    server.advance(Duration.ofHours(2));
+
+    assertThat(resale.anonymous("PUT", transfer, to.apply(15)).code())
+        .isEqualTo("TOO_MANY_ADDRESSES");
+    assertThat(
+            server
+                .send(
+                    "PUT", resale.path(order, "/buyer"), server.publicKey(), to.apply(15), Map.of())
+                .code())
+        .isEqualTo("TOO_MANY_ADDRESSES");
+    succeeded(resale.anonymous("PUT", transfer, to.apply(14)));
+    succeeded(server.put(transfer, "{\"mail\":\"15@example.org\"}"));
   }
 
   private void useUpTheLimit() {

@@ -1,0 +1,77 @@
+package io.seatkeeper.server.api.shop.mailguard;
+
+import io.seatkeeper.core.order.OrderLine;
+import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
+import io.seatkeeper.server.lifecycle.RecordGroup;
+import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+
+/**
+ * Limits the addresses that an order's links can have emailed, by transfers and by corrections of
+ * the buyer. The count is stored, so neither time nor another node renews it. Not for event loops.
+ */
+public final class OrderAddressQuota {
+  /** It names nobody, but expires with the order's buyer, which a document would not. */
+  public static final PersonalDataKind<UsedAddresses> KIND =
+      new PersonalDataKind<>(
+          "addresses",
+          UsedAddresses.class,
+          RecordGroup.inKey(1, 2),
+          Location.CELL,
+          OnGoLive.SKIP_SALES);
+
+  private static final int PER_ORDER = 10;
+  private static final int PER_TICKET = 5;
+
+  private final PersonalDataStore personalData;
+  private final BuyerRetentionPolicy retention;
+
+  @io.avaje.jsonb.Json
+  record UsedAddresses(int count) {}
+
+  public OrderAddressQuota(PersonalDataStore personalData, BuyerRetentionPolicy retention) {
+    this.personalData = personalData;
+    this.retention = retention;
+  }
+
+  void acquire(LoadedOrder found) throws InterruptedException {
+    String workspace = found.event().workspace();
+    String key = PersonalDataStore.key(found.event().group(), found.order().reference());
+    long ends = retention.endWallMillis(found, true);
+    while (true) {
+      PersonalDataRecord record = personalData.record(workspace, KIND, key);
+      int used = record == null ? 0 : KIND.parse(record).count();
+      if (used >= quotaOf(found.order())) {
+        throw Problem.of(
+                ProblemCode.TOO_MANY_ADDRESSES,
+                "Too many email addresses were entered for this order. Ask the organiser to enter"
+                    + " the next one.")
+            .toException();
+      }
+      long revision = record == null ? 0 : record.revision();
+      if (OrderOperations.tryRun(
+          () ->
+              personalData.store(workspace, KIND, key, revision, ends, new UsedAddresses(used + 1)),
+          Rejection.PAPER_CHANGED)) {
+        return;
+      }
+      personalData.catchUp(workspace);
+    }
+  }
+
+  /** An invitation that was accepted has reached no stranger. */
+  private static long quotaOf(OrderView order) {
+    return PER_ORDER
+        + PER_TICKET * order.lines().stream().mapToLong(OrderLine::quantity).sum()
+        + order.annotations().tickets().transfers().size();
+  }
+}
