@@ -39,8 +39,12 @@ import { canPause } from './sale-brake.js';
 import { linked } from './text-link.js';
 import { textsOf } from './texts.js';
 import { saveUnsavedWork } from './unsaved-work.js';
+import './unpriced-places.js';
 
 const text = textsOf('office');
+
+/** The pages that name places without a price. */
+const UNPRICED_TABS = ['live', 'map', 'prices', 'sale'];
 
 const EVERY_MILLIS = 2000;
 
@@ -198,7 +202,8 @@ export class OfficeEvent extends OfficePart {
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}
       ${this.known.fenced ? html`<p class="notice warn"><b>${text('fenced')}</b>
         ${text('fencedMeans')}</p>` : nothing}
-      ${this.closed && this.sale?.state === 'on-sale' ? html`<p class="notice warn" id="booking-closed">${text('bookingClosed')}</p>` : nothing}
+      ${this.closed && this.sale?.state === 'on-sale' ? html`<p class="notice warn" id="booking-closed">${text(this.prices?.prices.length === 0 && this.known.mode === 'live' ? 'lack.price' : 'bookingClosed')}</p>` : nothing}
+      ${this.role === 'owner' && UNPRICED_TABS.includes(tab) ? html`<unpriced-places .desk=${this.desk} .event=${this.event} .chartVersion=${this.known.chartVersion} .prices=${this.prices}></unpriced-places>` : nothing}
       ${this.renderStandstill()}
       ${this.renderTab(tab)}
       ${this.draft ? renderOnward(tab, (next) => this.goOn(next)) : nothing}</div>`;

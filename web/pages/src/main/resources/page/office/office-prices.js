@@ -110,7 +110,7 @@ export class OfficePrices extends OfficePart {
     const { zone, currencies, taxes } = this;
     this.edited = false;
     this.overtaken = false;
-    this.form = prices && this.chart && new PriceForm(prices, { zone, currencies, taxes }, DEFAULT_CURRENCY);
+    this.form = prices && this.chart && new PriceForm(prices, { zone, currencies, taxes, live: this.desk.session?.mode === 'live' }, DEFAULT_CURRENCY);
   }
 
   markEdited() {

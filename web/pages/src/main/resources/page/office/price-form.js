@@ -15,10 +15,29 @@ import { textsOf } from './texts.js';
  * @typedef {{key: string, label: string, color?: string}} Category
  * @typedef {{key: string, name: string, needsCode: boolean, amounts: Map<string, Field<number>>, quantity: string,
  *   from: Field<string>, until: Field<string>, after?: TypeFields}} TypeFields a new type has no key
- * @typedef {{zone: string, currencies: Map<string, number>, taxes: import('./tax-math.js').Taxes | null}} FormContext
+ * @typedef {{zone: string, currencies: Map<string, number>, taxes: import('./tax-math.js').Taxes | null, live: boolean}} FormContext
  */
 
 const text = textsOf('office');
+
+/**
+ * The prices of a free event. They are stated, because a live event without prices is not on sale.
+ * @param {string} currency
+ * @param {{key: string, name: string}} type
+ * @param {{key: string}[]} categories
+ */
+export function freePrices(currency, type, categories) {
+  const prices = categories.map(({ key }) => ({ category: key, ticketType: type.key, amount: 0 }));
+  return { currency, feePerTicket: 0, feePerOrder: 0, ticketTypes: [{ ...type, needsCode: false, tier: {} }], prices };
+}
+
+/**
+ * Whether prices say no more than that all tickets are free.
+ * @param {PriceDocument} prices
+ */
+function isPlainlyFree({ ticketTypes: [first, ...others], prices }) {
+  return prices.length > 0 && prices.every(({ amount }) => amount === 0) && others.length === 0 && !first.needsCode && !first.tier;
+}
 
 /** An event's prices as they are typed, and their conversion from and to the API. */
 export class PriceForm {
@@ -29,7 +48,8 @@ export class PriceForm {
    */
   constructor(prices, context, defaultCurrency) {
     this.context = context;
-    this.free = !prices.currency;
+    // Without prices, only test mode gives tickets away.
+    this.free = prices.currency ? isPlainlyFree(prices) : !context.live;
     this.currency = prices.currency || defaultCurrency;
     this.feePerTicket = this.amountField(prices.feePerTicket);
     this.feePerOrder = this.amountField(prices.feePerOrder);
@@ -137,7 +157,8 @@ export class PriceForm {
    */
   toBody(categories) {
     if (this.free) {
-      return { currency: '', feePerTicket: 0, feePerOrder: 0, ticketTypes: [], prices: [] };
+      const [first] = this.types;
+      return freePrices(this.currency, { key: this.keyOf(first), name: first.name || text('firstTicket') }, categories);
     }
     return {
       currency: this.currency,

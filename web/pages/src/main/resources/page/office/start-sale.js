@@ -10,6 +10,7 @@ import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
 import { ownZone, toInstant } from './office-time.js';
 import { minorUnits } from './office-words.js';
+import { freePrices } from './price-form.js';
 import './sale-warning.js';
 import { PRICE, currencyOf, likelyCountry, namedCurrency } from './start-currency.js';
 import { keyOf } from './start-keys.js';
@@ -96,15 +97,12 @@ export class StartSale extends OfficePart {
     return Boolean(this.house?.drawing);
   }
 
-  /**
-   * Whether it is to go on sale with what it lacks.
-   * @param {boolean} priced
-   */
-  async isWanted(priced) {
+  /** Whether it is to go on sale with what it lacks. */
+  async isWanted() {
     const real = this.desk.session.mode === 'live';
     const [seller, { mail, cards, address }] = await Promise.all([this.desk.get('/v1/seller'), this.desk.get('/v1/connections')]);
     const lacks = lacksOf({
-      dated: Boolean(this.show.startsAt), priced: true, real, seller, payable: !real || !priced || cards.setBy !== 'nobody' || Boolean(this.template?.ways),
+      dated: Boolean(this.show.startsAt), priced: true, real, seller, payable: !real || cards.setBy !== 'nobody' || Boolean(this.template?.ways),
       mails: mail.setBy !== 'nobody' && Boolean(address.address),
     });
     const warning = /** @type {import('./sale-warning.js').SaleWarning} */ (this.renderRoot.querySelector('sale-warning'));
@@ -194,7 +192,7 @@ export class StartSale extends OfficePart {
         this.fault = text('noPrice');
         return;
       }
-      if (!opens || await this.isWanted(prices !== null)) {
+      if (!opens || await this.isWanted()) {
         await this.make(opens, prices);
       }
     });
@@ -216,6 +214,9 @@ export class StartSale extends OfficePart {
       await this.describe(event.key, show);
       if (priced) {
         await this.desk.put(path('prices'), withTemplate(prices, this.template));
+      } else if (prices === null) {
+        const { categories } = await this.desk.get(path('chart'));
+        await this.desk.put(path('prices'), freePrices(this.currency, { ...TICKET, name: text('ticket') }, categories));
       }
       if (opens) {
         await this.desk.put(path('sale', 'state'), { state: 'on-sale' });

@@ -31,7 +31,7 @@ final class Sales {
               run.eventOnSale()
                   .filter(other -> other != event && other.group().equals(event.group()))
                   .ifPresent(other -> seats.addAll(run.ledger.free(other, 1)));
-              String key = run.random.nextBoolean() ? event.workspace.browser() : run.seller(event);
+              String key = orderingKey(run, event);
               String token = hold(run, key, seats);
               JsonObject body = JsonObject.of("holdToken", token);
               opened(
@@ -45,7 +45,7 @@ final class Sales {
         .ifPresent(
             event -> {
               List<Ticket> seats = run.ledger.free(event, 1 + run.random.nextInt(2));
-              String key = run.random.nextBoolean() ? event.workspace.browser() : run.seller(event);
+              String key = orderingKey(run, event);
               JsonObject body = purchaseOf(seats.stream().map(Ticket::label).toList());
               if (run.random.nextInt(4) == 0) {
                 body.put("holdToken", token(run, key));
@@ -53,6 +53,16 @@ final class Sales {
               JsonObject started = run.change(key, PURCHASE, body, event.key);
               opened(run, started.getJsonObject("order"), started.getString("holdToken"), seats);
             });
+  }
+
+  /** Only its shop can order a live event without prices. */
+  private static String orderingKey(Run run, Event event) {
+    boolean byBuyer = run.random.nextBoolean();
+    if (byBuyer && event.workspace.isLive() && event.price == 0) {
+      run.refused(event.workspace.browser(), PURCHASE, purchaseOf(List.of("A-1")), event.key);
+      return run.seller(event);
+    }
+    return byBuyer ? event.workspace.browser() : run.seller(event);
   }
 
   private static JsonObject purchaseOf(List<String> labels) {

@@ -1,10 +1,13 @@
 package io.seatkeeper.server.api.inventory.salesrules;
 
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +33,8 @@ public final class OnlineSaleGate {
     NO,
     /** The built-in page has no payment method left. Shops take payments themselves. */
     ON_THE_PAGE,
+    /** The built-in page has no prices to sell at. Shops may have their own. */
+    UNTIL_PRICED,
     FOR_ALL_BUYERS
   }
 
@@ -54,6 +59,20 @@ public final class OnlineSaleGate {
     return evaluateRule(event) != Closure.NO;
   }
 
+  /** Whether buyers cannot order an event, because nobody has said what it costs. */
+  public static boolean lacksPrices(Mode mode, Prices prices) {
+    return mode == Mode.LIVE && prices.prices().isEmpty();
+  }
+
+  public static ProblemException noPricesProblem(EventMetadata event) {
+    return Problem.of(
+            ProblemCode.ONLINE_BOOKING_CLOSED,
+            "Event "
+                + event.key()
+                + " is not on sale, because it has no prices. For a free event, set them to 0.")
+        .toException();
+  }
+
   /** A {@link SaleRequest.Stage} that rejects buyers once booking has closed. */
   public @Nullable Runnable requireOpen(SaleRequest request) {
     Exchange exchange = request.exchange();
@@ -62,7 +81,8 @@ public final class OnlineSaleGate {
     }
     for (EventMetadata event : request.events()) {
       Closure closed = cachedClosure(event);
-      if (closed == null) {
+      // New prices must open the sale at once, and do not expire the cache.
+      if (closed == null || (closed == Closure.UNTIL_PRICED && excludesCaller(closed, exchange))) {
         return () ->
             request.events().forEach(each -> rejectIfClosed(request, each, evaluateRule(each)));
       }
@@ -100,13 +120,16 @@ public final class OnlineSaleGate {
 
   private static boolean excludesCaller(Closure closed, Exchange exchange) {
     boolean builtInPage = exchange.credential().name().isEmpty();
-    return closed == Closure.FOR_ALL_BUYERS || (closed == Closure.ON_THE_PAGE && builtInPage);
+    return closed == Closure.FOR_ALL_BUYERS || (closed != Closure.NO && builtInPage);
   }
 
   /** A retry still gets its first outcome. */
   private static void rejectIfClosed(SaleRequest request, EventMetadata event, Closure closed) {
     if (excludesCaller(closed, request.exchange())
         && event.shard().read(view -> view.outcomeOf(request.key()) == null)) {
+      if (closed == Closure.UNTIL_PRICED) {
+        throw noPricesProblem(event);
+      }
       throw Problem.of(
               ProblemCode.ONLINE_BOOKING_CLOSED,
               "Online booking for event "

@@ -49,7 +49,7 @@ public final class PriceBodies {
   @io.avaje.jsonb.Json
   @ResponseSchema
   public record PriceList(
-      @ApiDoc("ISO 4217; empty for a free event.") String currency,
+      @ApiDoc("ISO 4217; empty for an event without prices.") String currency,
       @ApiDoc("The currency's number of decimal places.") int currencyDigits,
       @ApiDoc("Booking fee for each ticket, in minor units.") long feePerTicket,
       @ApiDoc("Booking fee for each order, in minor units.") long feePerOrder,
@@ -175,7 +175,9 @@ public final class PriceBodies {
   @io.avaje.jsonb.Json
   @ApiDoc
   public record NewPriceList(
-      @ApiDoc("ISO 4217; empty for a free event.") @FieldLimits(max = 3) String currency,
+      @ApiDoc("ISO 4217; empty for no prices, without which buyers cannot order a live event.")
+          @FieldLimits(max = 3)
+          String currency,
       @ApiDoc("Booking fee for each ticket, in minor units.") @FieldLimits(max = Limits.AMOUNT)
           long feePerTicket,
       @ApiDoc("Booking fee for each order, in minor units.") @FieldLimits(max = Limits.AMOUNT)

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.OrderCommand.OpenOrder;
 import io.seatkeeper.core.command.OrderCommand.ShopNote;
 import io.seatkeeper.core.command.OrderItem;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
@@ -16,6 +17,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Ticket;
@@ -77,6 +79,7 @@ public final class OrderOpener {
         spec,
         sender(event, named),
         named,
+        exchange.credential().secret(),
         codes.resolveCaller(exchange, List.of(event), spec.presaleCode),
         () -> codes.codeForOrder(exchange, event, token, spec.items, spec.code));
   }
@@ -84,7 +87,7 @@ public final class OrderOpener {
   /** Opens an order without codes, for a caller with the secret key. */
   public void openAsOrganiser(EventMetadata event, OrderSpec spec, RequestKey key, RequestKey named)
       throws InterruptedException {
-    submit(event, spec, sender(event, key), named, Caller.ORGANISER, () -> OrderCode.NONE);
+    submit(event, spec, sender(event, key), named, true, Caller.ORGANISER, () -> OrderCode.NONE);
   }
 
   /**
@@ -107,6 +110,7 @@ public final class OrderOpener {
         (_, open) ->
             request.submitAndWait(where -> withHold.apply(where.shard(), open.apply(where))),
         named,
+        request.exchange().credential().secret(),
         request.access().caller(),
         () -> codes.codeForOrder(request.exchange(), event, token, tickets, spec.code));
   }
@@ -126,12 +130,18 @@ public final class OrderOpener {
       OrderSpec spec,
       Sender sender,
       RequestKey named,
+      boolean secret,
       Caller asked,
       Supplier<OrderCode> promoCode)
       throws InterruptedException {
     long token = spec.token;
     OrderKeys.OrderIds ids = orderService.keysOf(event).deriveIds(event.group(), named, 0);
     Rules rules = readRules(event, asked, ids.reference());
+    if (!secret
+        && rules.existing() == null
+        && OnlineSaleGate.lacksPrices(event.mode(), rules.prices())) {
+      throw OnlineSaleGate.noPricesProblem(event);
+    }
     // A retry must name its order as the first attempt did, also after a rotation.
     OrderKeys.OrderIds first = ids.orThoseOf(rules.existing());
     // What was held in a presale may be ordered after its end, which the engine leaves to the
@@ -210,7 +220,8 @@ public final class OrderOpener {
    *     not opened
    * @param existing the order that has the new one's reference already; read here to save a lock
    */
-  private record Rules(long maxHoldMillis, boolean presaleOver, @Nullable OrderView existing) {
+  private record Rules(
+      long maxHoldMillis, Prices prices, boolean presaleOver, @Nullable OrderView existing) {
     static @Nullable Rules of(ShardView view, int number, Caller caller, String reference) {
       EventView event = view.event(number);
       if (event == null) {
@@ -221,7 +232,8 @@ public final class OrderOpener {
               && event.sale().schedule().presales().stream()
                   .filter(window -> caller.equals(new Caller.Buyer(window.codeHash())))
                   .anyMatch(window -> window.untilWallMillis() <= view.wallMillis());
-      return new Rules(event.settings().maxHoldMillis(), over, view.order(number, reference));
+      return new Rules(
+          event.settings().maxHoldMillis(), event.prices(), over, view.order(number, reference));
     }
   }
 

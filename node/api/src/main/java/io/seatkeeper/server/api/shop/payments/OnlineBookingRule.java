@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
+import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate.Closure;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
@@ -35,6 +36,11 @@ final class OnlineBookingRule {
         && !now.isBefore(
             EventSchedule.endTime(eventDetails.get(event.workspace(), event.key()).record()))) {
       return Closure.FOR_ALL_BUYERS;
+    }
+    // A page without payment methods only shows what a shop sells.
+    if (OnlineSaleGate.lacksPrices(event.mode(), PromoCodeStore.pricesOf(event))
+        && (!event.pageKey().isEmpty() || methods.allowsPayLater(event))) {
+      return Closure.UNTIL_PRICED;
     }
     boolean unpayable =
         methods.allowsPayLater(event)

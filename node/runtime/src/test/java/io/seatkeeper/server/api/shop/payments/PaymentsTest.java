@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -279,13 +281,43 @@ class PaymentsTest {
     try (TestServer live = TestServer.start(config, settings(2))) {
       live.createEvent("live");
       TestShop shop = new TestShop(live, "live", 600_000);
-      Opened order = shop.order("Stalls-A-1");
+      String token = shop.holdToken("Stalls-A-1");
+      String purchase = "{\"items\":[{\"label\":\"Stalls-A-2\"}]}";
+      assertThat(shop.requestOrder(token).code()).isEqualTo("ONLINE_BOOKING_CLOSED");
+      assertThat(live.post(shop.path("/purchases"), purchase, live.publicKey()).code())
+          .isEqualTo("ONLINE_BOOKING_CLOSED");
+      Opened order =
+          TestShop.opened(
+              token,
+              succeeded(live.post(shop.path("/orders"), "{\"holdToken\":\"" + token + "\"}")));
 
       Response refused = shop.buyerStep(order, "payment");
 
       assertThat(refused.code()).isEqualTo("TEST_MODE_ONLY");
       assertThat(shop.state(order)).isEqualTo("open");
       assertThat(shop.step(order, "payment", "{}").json("state")).isEqualTo("confirmed");
+    }
+  }
+
+  @Test
+  void shouldSellALiveEventOnItsPageOnceItsPriceIsZero(@TempDir Path other) {
+    ServerConfig config = TestServer.config(other).withWorkspace("main", Mode.LIVE);
+    try (TestServer live = TestServer.start(config, settings(2))) {
+      live.createEvent("free");
+      succeeded(live.put("/v1/events/free/payment-ways", "{\"counter\":{\"hoursBefore\":2}}"));
+      Matcher key = Pattern.compile("pk_live_[\\w-]+").matcher(live.get("/e/free").body());
+      assertThat(key.find()).isTrue();
+      String seat = "{\"holdToken\":\"" + live.token() + "\",\"objects\":[\"Stalls-A-1\"]}";
+      assertThat(live.post("/v1/events/free/holds", seat, key.group()).code())
+          .isEqualTo("ONLINE_BOOKING_CLOSED");
+
+      succeeded(
+          live.put(
+              "/v1/events/free/prices",
+              TestShop.PRICES.replaceAll("\"amount\": ?\\d+", "\"amount\":0")));
+
+      String purchase = "{\"items\":[{\"label\":\"Stalls-A-1\"}]}";
+      succeeded(live.post("/v1/events/free/purchases", purchase, key.group()));
     }
   }
 
