@@ -15,7 +15,7 @@ const POLL_MILLIS = 60_000;
 
 /** What somebody has to act on for an event; nothing while all is well. */
 export class OverviewAttention extends OfficePart {
-  static properties = { event: {}, figures: { attribute: false }, disputes: { state: true }, mails: { state: true }, mailsWait: { state: true } };
+  static properties = { event: {}, figures: { attribute: false }, disputes: { state: true }, mails: { state: true }, mailsWait: { state: true }, noSeller: { state: true } };
 
   static styles = [office, css`
     :host { display: contents; }
@@ -35,6 +35,7 @@ export class OverviewAttention extends OfficePart {
     /** @type {Problem[]} */
     this.mails = [];
     this.mailsWait = false;
+    this.noSeller = false;
   }
 
   connectedCallback() {
@@ -45,6 +46,7 @@ export class OverviewAttention extends OfficePart {
     }
     if (this.desk.session?.role === 'owner' && this.desk.session.mode === 'live') {
       this.repeat(POLL_MILLIS, async () => (this.mailsWait = mailsWait(await this.desk.get('/v1/connections'))));
+      this.repeat(POLL_MILLIS, async () => (this.noSeller = !(await this.desk.get('/v1/seller')).name?.trim()));
     }
   }
 
@@ -64,6 +66,7 @@ export class OverviewAttention extends OfficePart {
     const items = [
       figures?.soldTwice && item(`${text('soldTwice')}: ${text('stopTheSale')}`, eventPlace(event, 'monitor')),
       this.mailsWait && item(text('attention.mailsWait'), '#/connections'),
+      this.noSeller && figures?.money.captured && item(text('attention.noSeller'), '#/profile'),
       disputes.length > 0 && item(text('attention.disputes', { count: disputes.length }), '#/refunds'),
       refundDue && item(text('attention.refunds', { money: refundDue }), '#/refunds'),
       mails.length > 0 && item(text('attention.mails', { count: mails.length }), listsMails ? '#/connections' : eventPlace(event, 'orders', mails[0].order)),

@@ -108,6 +108,7 @@ export class ReceiptPage extends LitElement {
     const toPay = amountOf(known.toPay, known.currency || 'EUR', known.currencyDigits);
     return html`
       ${known.state === 'unpaid' ? html`<p role="status" id="unpaid">${text('unpaid', { price: toPay })}</p>` : nothing}
+      ${known.state === 'deferred' ? html`<p role="status" id="deferred">${text('deferred')}</p>` : nothing}
       ${known.state === 'none' ? html`<p role="status">${text('nothingPaid')}</p>` : nothing}
       ${known.receipts.map((receipt, at) => html`<receipt-sheet .about=${known} .receipt=${receipt}
         .paper=${`${this.path}.pdf`} .correction=${at} .key=${this.key}></receipt-sheet>`)}

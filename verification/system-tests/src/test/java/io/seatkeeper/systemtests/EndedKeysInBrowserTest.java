@@ -68,6 +68,7 @@ class EndedKeysInBrowserTest {
             .withMail(smtp.settings(pages));
     StripeSettings cards = StripeSettings.of(KEYS).withFake(stripe.url());
     server = TestServer.start(config, StripeProvider.settings(cards, config.node().scheduler()));
+    succeeded(server.put("/v1/seller", "{\"name\":\"Theatre Ltd\"}"));
     gala = TestResale.open(server, "gala", 4);
     buyer = new PageVisitor(browser, Look.PHONE);
   }

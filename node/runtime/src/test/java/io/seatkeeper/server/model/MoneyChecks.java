@@ -131,7 +131,7 @@ final class MoneyChecks {
   }
 
   static boolean hasReceipt(Run run, Order order) {
-    return !objects(run.read(order, "/receipt"), "receipts").isEmpty();
+    return run.read(order, "/receipt").getString("state").matches("paid|deferred");
   }
 
   private static JsonObject read(Run run, Event event, String rest) {

@@ -72,6 +72,20 @@ final class OrderChecks {
   /** No receipt differs from what it said when it was first read. */
   static void receipts(Run run, Order order) {
     JsonObject all = run.read(order, "/receipt");
+    if (all.getString("state").equals("deferred")) {
+      Workspace workspace = order.event.workspace;
+      Fault.require(
+          "only a live receipt without a seller waits",
+          workspace.isLive() && !run.read(workspace.owner(), "/v1/seller").containsKey("name"),
+          all);
+      return;
+    }
+    Fault.require(
+        "a live receipt has a seller",
+        !order.event.workspace.isLive()
+            || objects(all, "receipts").isEmpty()
+            || !all.getJsonObject("seller").getString("name").isEmpty(),
+        all);
     long sum = 0;
     for (JsonObject receipt : objects(all, "receipts")) {
       receipt.put("seller", all.getValue("seller")).put("taxIncluded", all.getValue("taxIncluded"));

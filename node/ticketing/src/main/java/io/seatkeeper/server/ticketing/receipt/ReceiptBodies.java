@@ -23,8 +23,9 @@ public final class ReceiptBodies {
       @ApiDoc("The key of the event whose number sequence the receipts use.") String event,
       @ApiDoc(
               "`unpaid`: a receipt will be issued once the payment arrives. `none`: nothing was"
-                  + " paid for.")
-          @FieldLimits(allowed = {"paid", "unpaid", "none"})
+                  + " paid for. `deferred`: the order is paid, and its receipts will be issued once"
+                  + " the seller has a name.")
+          @FieldLimits(allowed = {"paid", "unpaid", "none", "deferred"})
           String state,
       @ApiDoc("The outstanding amount, in minor units.") long toPay,
       @ApiDoc("ISO 4217.") String currency,
@@ -58,7 +59,13 @@ public final class ReceiptBodies {
       String name,
       @ApiDoc("The address, with line breaks.") String address,
       String taxNumber,
-      String vatNumber) {}
+      String vatNumber) {
+    public static final ReceiptSeller NONE = new ReceiptSeller("", "", "", "");
+
+    public boolean hasName() {
+      return !name.isBlank();
+    }
+  }
 
   @Json
   @ResponseSchema

@@ -8,10 +8,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Earlier versions of the event or seller details printed on receipts, oldest first. */
+/**
+ * Earlier versions of the event or seller details printed on receipts, oldest first.
+ *
+ * @param sellerRequired true once a receipt waits for a seller, instead of being issued without one
+ */
 @Json
-public record WordingHistory(List<WordingVersion> versions) {
-  public static final WordingHistory NONE = new WordingHistory(List.of());
+public record WordingHistory(List<WordingVersion> versions, @Nullable Boolean sellerRequired) {
+  public static final WordingHistory NONE = new WordingHistory(List.of(), null);
 
   public WordingHistory {
     versions = List.copyOf(versions);
@@ -53,9 +57,22 @@ public record WordingHistory(List<WordingVersion> versions) {
     return versions.isEmpty() ? 0 : versions.getLast().untilWallMillis;
   }
 
-  /** With a later version, which extends the last one if both say the same. */
+  public boolean requiresSeller() {
+    return Boolean.TRUE.equals(sellerRequired);
+  }
+
+  /** The receipts that already have a version keep it, even if it names no seller. */
+  public WordingHistory withSellerRequired() {
+    return new WordingHistory(versions, true);
+  }
+
+  /**
+   * With a later version, which extends the last one if both say the same. A missing seller that is
+   * required is no version: its receipts get the next seller.
+   */
   public WordingHistory withVersion(WordingVersion later) {
-    if (later.untilWallMillis <= untilWallMillis()) {
+    if (later.untilWallMillis <= untilWallMillis()
+        || (requiresSeller() && later.seller != null && !later.seller.hasName())) {
       return this;
     }
     List<WordingVersion> longer = new ArrayList<>(versions);
@@ -65,6 +82,6 @@ public record WordingHistory(List<WordingVersion> versions) {
       longer.removeLast();
     }
     longer.add(later);
-    return new WordingHistory(longer);
+    return new WordingHistory(longer, sellerRequired);
   }
 }

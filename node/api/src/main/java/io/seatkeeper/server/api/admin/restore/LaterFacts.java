@@ -91,6 +91,9 @@ record LaterFacts(
         cluster.storeDocument(document);
       }
     }
+    receipts
+        .workspacesWithDeferredReceipts()
+        .forEach(each -> lastOfWorkspace.merge(each, later.wallMillis(), Math::max));
     for (Map.Entry<String, Long> last : lastOfWorkspace.entrySet()) {
       cluster.storeDocument(receipts.sellerDocument(last.getKey(), last.getValue()));
     }

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.receipts;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
@@ -63,6 +64,23 @@ public record LaterReceipts(ShardView restored, ShardView later) {
       documents.add(DocumentStore.replaceCommand(workspace, name, TaxHistory.class, taxes));
     }
     return documents;
+  }
+
+  /**
+   * The workspaces whose earlier sales may have got their receipts after the restore point, when
+   * the seller was entered.
+   */
+  public List<String> workspacesWithDeferredReceipts() {
+    String name = ReceiptWordingArchive.KIND.prefix() + ReceiptWordingArchive.SELLER;
+    return restored.workspaces().stream()
+        .map(WorkspaceView::workspace)
+        .filter(
+            workspace -> {
+              WordingHistory history =
+                  DocumentStore.read(restored, workspace, name, WordingHistory.class);
+              return history != null && history.requiresSeller();
+            })
+        .toList();
   }
 
   /** The document for the seller of a workspace's receipts up to a time. */

@@ -20,6 +20,7 @@ import io.seatkeeper.server.ticketing.receipt.WordingHistory.WordingVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a group's receipts unchanged in another cell, which has its own prefixes and history of
@@ -40,14 +41,12 @@ public final class MovedReceipts implements MoveParticipant {
           QuotaClass.NORMAL);
 
   private final DocumentStore<ReceiptNumbers.Series> prefixes;
-  private final DocumentStore<WordingHistory> wordings;
   private final DocumentStore<WordingHistory> inherited;
   private final ReceiptWordingArchive archive;
   private final int cell;
 
   MovedReceipts(DocumentStores stores, ReceiptWordingArchive archive, int cell) {
     this.prefixes = stores.of(ReceiptNumbers.PREFIXES);
-    this.wordings = stores.of(ReceiptWordingArchive.KIND);
     this.inherited = stores.of(SELLERS);
     this.archive = archive;
     this.cell = cell;
@@ -55,11 +54,14 @@ public final class MovedReceipts implements MoveParticipant {
 
   @Override
   public List<StoredDocument> exportDocuments(MovingGroup group, String workspace) {
-    ReceiptSeller current = archive.sellerAt(workspace, Long.MAX_VALUE);
+    ReceiptSeller current = archive.currentSeller(workspace);
+    WordingHistory local = archive.sellerHistory(workspace);
     WordingHistory sellers = inherited.get(workspace, group.name()).record();
-    for (WordingVersion version :
-        wordings.get(workspace, ReceiptWordingArchive.SELLER).record().versions()) {
+    for (WordingVersion version : local.versions()) {
       sellers = sellers.withVersion(version);
+    }
+    if (local.requiresSeller()) {
+      sellers = sellers.withSellerRequired();
     }
     sellers =
         sellers.withVersion(
@@ -76,11 +78,12 @@ public final class MovedReceipts implements MoveParticipant {
     return documents;
   }
 
-  ReceiptSeller sellerAt(OrderView order, long issuedWallMillis) {
-    WordingVersion version =
-        inherited.get(order.workspace(), order.group()).record().versionAt(issuedWallMillis);
+  /** Returns null while the order's receipts wait for a seller. */
+  @Nullable ReceiptSeller sellerAt(OrderView order, long issuedWallMillis) {
+    WordingHistory sellers = inherited.get(order.workspace(), order.group()).record();
+    WordingVersion version = sellers.versionAt(issuedWallMillis);
     return version == null
-        ? archive.sellerAt(order.workspace(), issuedWallMillis)
+        ? archive.sellerAt(order.workspace(), issuedWallMillis, sellers.requiresSeller())
         : Objects.requireNonNull(version.seller());
   }
 }

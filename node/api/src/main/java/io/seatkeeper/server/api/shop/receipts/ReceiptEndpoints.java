@@ -118,6 +118,9 @@ public final class ReceiptEndpoints {
       case "unpaid" ->
           "Order %s is not paid yet. A receipt will be available once payment is received."
               .formatted(found.order());
+      case "deferred" ->
+          "The receipt of order %s will be issued once the seller's details are entered."
+              .formatted(found.order());
       case "none" -> "Nothing was paid for order %s.".formatted(found.order());
       default ->
           "Order %s has %d receipts, including corrections."

@@ -21,11 +21,13 @@ import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore.KeptRecipient;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Recipient;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -95,21 +97,23 @@ public final class ReceiptService {
                 shown.keys().orderKey(order),
                 KeyedLinks.isUpgraded(archive.catalogue())));
     String method = PaymentMethodName.of(order);
+    ReceiptSeller seller =
+        moved.sellerAt(
+            order, revisions.isEmpty() ? Long.MAX_VALUE : revisions.getFirst().wallMillis());
     return new Receipts(
         order.reference(),
         event.key(),
-        unpaid ? "unpaid" : receipts.isEmpty() ? "none" : "paid",
+        unpaid ? "unpaid" : receipts.isEmpty() ? "none" : seller == null ? "deferred" : "paid",
         unpaid ? order.total() : order.owed(),
         order.currency(),
         PriceBodies.currencyDecimals(order.currency()),
         archive.workspaceMode(shown.workspace()) == Mode.TEST,
-        moved.sellerAt(
-            order, revisions.isEmpty() ? Long.MAX_VALUE : revisions.getFirst().wallMillis()),
+        Objects.requireNonNullElse(seller, ReceiptSeller.NONE),
         findRecipient(shown.workspace(), order),
         orderTaxes == null ? null : orderTaxes.included(),
         orderTaxes == null ? null : orderTaxes.name(),
         receipts.isEmpty() ? null : PaymentMethodName.wayOf(method),
-        receipts,
+        seller == null ? List.of() : receipts,
         link,
         origin + link,
         receipts.isEmpty() ? null : PaymentMethodName.detailOf(method));

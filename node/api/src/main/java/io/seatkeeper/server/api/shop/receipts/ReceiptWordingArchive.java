@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.BringEventBack;
 import io.seatkeeper.core.command.Command.ChangeChart;
 import io.seatkeeper.core.command.Command.DeleteEvent;
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Command.ScheduleSale;
 import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.StorePaper;
@@ -14,10 +15,12 @@ import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
@@ -160,10 +163,44 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
                         shard.read(view -> view.orderCount() + view.archiveTotals().orders()) > 0)
             || !archive.listDeleted(workspace).isEmpty();
     if (sold) {
-      long now =
-          shards.stream().mapToLong(shard -> shard.read(ShardView::wallMillis)).max().orElseThrow();
-      appendVersion(workspace, SELLER, new WordingVersion(now, null, currentSeller(workspace)));
+      appendVersion(
+          workspace,
+          SELLER,
+          new WordingVersion(latestWallMillis(shards), null, currentSeller(workspace)));
     }
+  }
+
+  private static long latestWallMillis(List<Shard> shards) {
+    return shards.stream()
+        .mapToLong(shard -> shard.read(ShardView::wallMillis))
+        .max()
+        .orElseThrow();
+  }
+
+  /**
+   * Makes the receipt of a live payment wait if there is no seller. The first such payment draws
+   * the line, because the receipts before it may have been issued without one.
+   */
+  void beforePayment(EventMetadata event) throws InterruptedException {
+    if (event.mode() != Mode.LIVE) {
+      return;
+    }
+    String workspace = event.workspace();
+    ReceiptSeller seller = currentSeller(workspace);
+    // Older nodes would issue the receipt.
+    if (!seller.hasName()
+        && !sellerHistory(workspace).requiresSeller()
+        && VersionedFeature.SAFE_CHANGES.isEnabledAt(
+            shardRouter.catalogue().read(ShardView::behaviourVersion))) {
+      WordingVersion issued =
+          new WordingVersion(latestWallMillis(shardRouter.shards()), null, seller);
+      histories.update(
+          workspace, SELLER, history -> history.withVersion(issued).withSellerRequired());
+    }
+  }
+
+  WordingHistory sellerHistory(String workspace) {
+    return histories.get(workspace, SELLER).record();
   }
 
   private void appendVersion(String workspace, String name, WordingVersion version)
@@ -244,14 +281,24 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     return versions;
   }
 
-  ReceiptSeller sellerAt(String workspace, long issuedWallMillis) {
+  /**
+   * The seller on the receipts of a time; null while they wait for one.
+   *
+   * @param required whether another cell has already made them wait
+   */
+  @Nullable ReceiptSeller sellerAt(String workspace, long issuedWallMillis, boolean required) {
     // In this order: the old seller is stored before the new one is.
     ReceiptSeller now = currentSeller(workspace);
-    WordingVersion version = histories.get(workspace, SELLER).record().versionAt(issuedWallMillis);
-    return version == null ? now : Objects.requireNonNullElse(version.seller(), now);
+    WordingHistory history = sellerHistory(workspace);
+    return history.versions().stream()
+        .filter(version -> issuedWallMillis <= version.untilWallMillis())
+        .flatMap(version -> Stream.ofNullable(version.seller()))
+        .filter(seller -> !required || seller.hasName())
+        .findFirst()
+        .orElse(now.hasName() || !(required || history.requiresSeller()) ? now : null);
   }
 
-  private ReceiptSeller currentSeller(String workspace) {
+  ReceiptSeller currentSeller(String workspace) {
     return sellerWording(sellers.sellerOf(workspace));
   }
 

@@ -28,6 +28,7 @@ public final class ReceiptsFeature extends ApiFeature {
         new ReceiptWordingArchive(
             context.shards(), context.archive(), context.stores(), eventDetails, sellers);
     context.dispatcher().addListener(wordingArchive);
+    orders.hooks().onPayment((event, _) -> wordingArchive.beforePayment(event));
     receipts =
         new ReceiptService(
             context.orderIndex(),

@@ -1,0 +1,85 @@
+package io.seatkeeper.server.api.shop.receipts;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.core.command.Command.Mode;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** No live receipt is issued without a seller. */
+class DeferredReceiptTest {
+  @AutoClose private TestServer server;
+  private TestResale gala;
+
+  @BeforeEach
+  void start(@TempDir Path directory) {
+    server = TestServer.start(TestServer.config(directory).withWorkspace("main", Mode.LIVE));
+    gala = TestResale.open(server, "gala", 4);
+  }
+
+  private void nameSeller(String name) {
+    succeeded(server.put("/v1/seller", JsonObject.of("name", name).encode()));
+  }
+
+  private Response receipt(Opened order) {
+    return succeeded(server.get(gala.path(order, "/receipt")));
+  }
+
+  @Test
+  void shouldIssueItInTheNameOfTheFirstSeller() {
+    Opened order = gala.sell("ada@example.org", "A-1");
+    succeeded(server.put("/v1/seller", "{\"terms\":\"https://club.example/terms\"}"));
+    assertThat(receipt(order).json("state")).isEqualTo("deferred");
+    assertThat(receipt(order).list("receipts")).isEmpty();
+    assertThat(server.get(gala.path(order, "/receipt.pdf")).code()).isEqualTo("RECEIPT_NOT_READY");
+
+    nameSeller("First Ltd");
+    String issued = receipt(order).body();
+    nameSeller("Second Ltd");
+
+    assertThat(issued).contains("First Ltd", "GALA-000001");
+    assertThat(receipt(order).body()).isEqualTo(issued);
+  }
+
+  @Test
+  void shouldWaitAgainAfterTheSellerWasRemoved() {
+    nameSeller("First Ltd");
+    Opened before = gala.sell("ada@example.org", "A-1");
+    nameSeller(" ");
+
+    Opened after = gala.sell("bob@example.org", "A-2");
+
+    assertThat(receipt(before).body()).contains("First Ltd");
+    assertThat(receipt(after).json("state")).isEqualTo("deferred");
+  }
+
+  @Test
+  void shouldKeepAReceiptThatAnEarlierReleaseIssuedWithoutASeller() {
+    Opened old = gala.shop().order("A-1");
+    int event =
+        server.shard().read(view -> Objects.requireNonNull(view.eventByKey("gala")).event());
+    // An earlier release has only submitted the commands.
+    server.shard().submit(Request.unkeyed(new ConfirmOrder(event, old.order(), "charge"))).join();
+    server.shard().submit(Request.unkeyed(new RecordPayment(event, old.order(), "charge"))).join();
+    String issued = receipt(old).body();
+
+    gala.sell("ada@example.org", "A-2");
+    nameSeller("First Ltd");
+
+    assertThat(issued).contains("GALA-000001");
+    assertThat(receipt(old).body()).isEqualTo(issued);
+  }
+}
