@@ -195,6 +195,7 @@ export class OfficeEvent extends OfficePart {
       return this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : html`<p class="hint">${text('moment')}</p>`;
     }
     const tab = this.page;
+    const unpriced = this.known.mode === 'live' && this.prices?.prices.length === 0;
     const lacks = this.draft && tab !== 'sale' ? this.lacks.filter(({ step }) => step === tab) : [];
     return html`<div @changed=${({ detail }) => this.take(detail)}>
       ${this.renderHead()}
@@ -202,7 +203,7 @@ export class OfficeEvent extends OfficePart {
       ${this.failure ? html`<p class="notice warn" role="alert">${this.failure}</p>` : nothing}
       ${this.known.fenced ? html`<p class="notice warn"><b>${text('fenced')}</b>
         ${text('fencedMeans')}</p>` : nothing}
-      ${this.closed && this.sale?.state === 'on-sale' ? html`<p class="notice warn" id="booking-closed">${text(this.prices?.prices.length === 0 && this.known.mode === 'live' ? 'lack.price' : 'bookingClosed')}</p>` : nothing}
+      ${this.closed && this.sale?.state === 'on-sale' ? html`<p class="notice warn" id="booking-closed">${unpriced ? text('lack.price') : text('bookingClosed')}</p>` : nothing}
       ${this.role === 'owner' && UNPRICED_TABS.includes(tab) ? html`<unpriced-places .desk=${this.desk} .event=${this.event} .chartVersion=${this.known.chartVersion} .prices=${this.prices}></unpriced-places>` : nothing}
       ${this.renderStandstill()}
       ${this.renderTab(tab)}

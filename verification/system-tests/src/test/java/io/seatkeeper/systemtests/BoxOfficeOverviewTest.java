@@ -132,4 +132,19 @@ class BoxOfficeOverviewTest {
         .contains("<b>news", "spring")
         .doesNotContain("ada");
   }
+
+  @Test
+  void shouldNameTheCategoriesWithoutAPrice() {
+    SmallShow show = new SmallShow(server, "half-priced");
+    show.putOnSale();
+    server.put(
+        show.path("/prices"),
+        "{'currency':'EUR','feePerTicket':0,'feePerOrder':0,'ticketTypes':[{'key':'adult','name':'Adult'}],"
+            + "'prices':[{'category':'stalls','ticketType':'adult','amount':4500}]}");
+
+    clerk.go("event/" + show.key());
+
+    clerk.awaitText("Places in Floor have no price, so nobody can buy them.");
+    clerk.assertContent();
+  }
 }

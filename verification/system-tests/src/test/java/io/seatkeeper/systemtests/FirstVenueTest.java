@@ -163,6 +163,7 @@ class FirstVenueTest {
     clerk.click("#sell");
     clerk.click("#sell-anyway");
     clerk.awaitText("Club Night is on sale.");
+    assertThat(server.get("/v1/events/club-night/prices")).contains("\"amount\":0");
 
     clerk.go("new");
     clerk.find("a[href='#/new/house/club']").click();

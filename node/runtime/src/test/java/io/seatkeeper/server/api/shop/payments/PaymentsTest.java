@@ -275,6 +275,10 @@ class PaymentsTest {
     }
   }
 
+  private static String purchaseOf(String token, String seat) {
+    return "{\"holdToken\":\"%s\",\"items\":[{\"label\":\"%s\"}]}".formatted(token, seat);
+  }
+
   @Test
   void shouldLeaveALiveEventWithoutPricesToTheShop(@TempDir Path other) {
     ServerConfig config = TestServer.config(other).withWorkspace("main", Mode.LIVE);
@@ -282,7 +286,7 @@ class PaymentsTest {
       live.createEvent("live");
       TestShop shop = new TestShop(live, "live", 600_000);
       String token = shop.holdToken("Stalls-A-1");
-      String purchase = "{\"items\":[{\"label\":\"Stalls-A-2\"}]}";
+      String purchase = purchaseOf(token, "Stalls-A-2");
       assertThat(shop.requestOrder(token).code()).isEqualTo("ONLINE_BOOKING_CLOSED");
       assertThat(live.post(shop.path("/purchases"), purchase, live.publicKey()).code())
           .isEqualTo("ONLINE_BOOKING_CLOSED");
@@ -316,7 +320,7 @@ class PaymentsTest {
               "/v1/events/free/prices",
               TestShop.PRICES.replaceAll("\"amount\": ?\\d+", "\"amount\":0")));
 
-      String purchase = "{\"items\":[{\"label\":\"Stalls-A-1\"}]}";
+      String purchase = purchaseOf(live.token(), "Stalls-A-1");
       succeeded(live.post("/v1/events/free/purchases", purchase, key.group()));
     }
   }
