@@ -309,6 +309,7 @@ final class FeatureGraph {
             charts.drawings(),
             charts.chartDetails(),
             events.deletedDocuments(),
+            events.deleter(),
             charts.chartUpdater(),
             cells.homeAssigner(),
             cells.replicator()));
