@@ -192,7 +192,7 @@ export class OfficeShow extends OfficePart {
     return html`<div class="stack"><form class="card stack work" @submit=${this.save} @input=${this.follow}>
       <h2>${text('title')}</h2><p class="hint">${text('hint')}</p>
       <label>${text('name')} <input id="name" required maxlength="256" autocomplete="off" .value=${this.name}></label>
-      <div class="fields">${time('starts', show.startsAt)} ${time('doors', show.doorsAt)} ${time('ends', show.endsAt)}
+      <div class="fields">${time('starts', show.startsAt)} ${time('doors', show.doorsAt)} ${time('ends', show.endsAt)} ${time('sale-ends', show.saleEndsAt)}
         <label>${text('zone')} <input id="zone" list="zones" required .value=${zone}></label>
         <datalist id="zones">${zones().map((one) => html`<option value=${one}></option>`)}</datalist></div>
       ${field('subtitle', show.subtitle)}
@@ -202,8 +202,7 @@ export class OfficeShow extends OfficePart {
       <label>${text('text')} <small>${text('textHint')}</small><textarea id="text" maxlength="4000" .value=${show.text ?? ''}></textarea></label>
       <poster-field field="picture" .owner=${this} .picture=${this.picture} @poster=${(/** @type {CustomEvent<string>} */ { detail }) => (this.picture = detail)}></poster-field>
       <div class="fields">${field('organiser', show.organiser)} ${field('website', show.website, 500, 'url')}
-        <label>${text('age')} <input id="age" type="number" min="0" max="99" .value=${String(show.ageLimit ?? '')}></label>
-        ${time('sale-ends', show.saleEndsAt)}</div>
+        <label>${text('age')} <input id="age" type="number" min="0" max="99" .value=${String(show.ageLimit ?? '')}></label></div>
       <label>${text('access')} <textarea id="access" maxlength="1000" .value=${show.access ?? ''}></textarea></label>
       <label class="check"><input id="listed" type="checkbox" .checked=${show.listed ?? true}> ${text('listed')}</label>
       ${this.renderConsequences(show)}
