@@ -251,16 +251,16 @@ final class SaleRules {
     return new Outcome.SaleStateSet(event.number, next);
   }
 
-  /** Ending and reopening each swap the sale's state with the one that it would reopen as. */
   Outcome setEnded(SetSaleEnded command) {
     shard.checkBehaviour(32);
     NaiveEvent event = selectionRules.event(command.event());
     EventSale sale = event.sale;
-    if ((command.ended() ? sale.state() : sale.reopensAs()) != SaleState.CLOSED) {
+    SaleState open = command.ended() ? sale.state() : sale.reopensAs();
+    if (open != SaleState.CLOSED) {
+      SaleState state = command.ended() ? SaleState.CLOSED : open;
+      SaleState reopensAs = command.ended() ? open : SaleState.CLOSED;
       updateSale(
-          event,
-          new EventSale(
-              sale.reopensAs(), sale.opened(), sale.schedule(), sale.stopped(), sale.state()));
+          event, new EventSale(state, sale.opened(), sale.schedule(), sale.stopped(), reopensAs));
     }
     return new Outcome.SaleStateSet(event.number, event.sale.state());
   }
