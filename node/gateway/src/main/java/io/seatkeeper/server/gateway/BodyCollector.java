@@ -20,11 +20,13 @@ import java.util.regex.Pattern;
  * <p>{@link #release} returns its share of the budget for all bodies.
  */
 final class BodyCollector {
-  private static final Pattern DRAWING =
-      Pattern.compile("/v1/charts/[^/]+(/drawing)?|/v1/drawings/preview");
+  private static final Pattern IMPORT =
+      Pattern.compile(
+          "/v1/charts/[^/]+(/drawing)?|/v1/drawings/preview|/v1/events/[^/]+/"
+              + "(guest-imports|guest-lists|code-lists/[^/]+/(import|codes))");
 
   /**
-   * Drawings below 10 MB (at most this many digits) are forwarded uncompressed: data nodes of
+   * Imports below 10 MB (at most this many digits) are forwarded uncompressed: data nodes of
    * earlier builds accept nothing else.
    */
   private static final int PLAIN_DIGITS = 7;
@@ -36,21 +38,21 @@ final class BodyCollector {
   BodyCollector(HttpServerRequest request, BodyBudget budget) {
     this.request = request;
     int maxBytes =
-        isDrawing(request) ? UploadLimits.MAX_DRAWING_BYTES : RequestBody.DEFAULT_MAX_BYTES;
+        isImport(request) ? UploadLimits.MAX_DRAWING_BYTES : RequestBody.DEFAULT_MAX_BYTES;
     this.bodyBuffer =
         shouldCompress(request) || BodyBuffer.isGzipped(request)
             ? BodyBuffer.compressed(request, maxBytes, budget)
             : new BodyBuffer(maxBytes, budget);
   }
 
-  private static boolean isDrawing(HttpServerRequest request) {
-    return DRAWING.matcher(String.valueOf(request.path())).matches();
+  private static boolean isImport(HttpServerRequest request) {
+    return IMPORT.matcher(String.valueOf(request.path())).matches();
   }
 
   /** Whether the gateway compresses the request's body. */
   static boolean shouldCompress(HttpServerRequest request) {
     String length = request.getHeader(HttpHeaders.CONTENT_LENGTH);
-    return isDrawing(request)
+    return isImport(request)
         && BodyHeaders.mayHaveBody(request)
         && !BodyBuffer.isGzipped(request)
         && (length == null || length.length() > PLAIN_DIGITS);

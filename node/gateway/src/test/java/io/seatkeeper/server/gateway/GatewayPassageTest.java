@@ -170,12 +170,13 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldTakeLargeBodiesForDrawingsOnly() throws Exception {
+  void shouldTakeLargeBodiesForImportsOnly() throws Exception {
     String large = "b".repeat(2 * 1024 * 1024);
 
     assertThat(post("/v1/events/e/bookings", large, "k1").statusCode()).isEqualTo(413);
     assertThat(asked()).isEmpty();
     assertThat(post("/v1/charts/hall", large, "k2").statusCode()).isEqualTo(200);
+    assertThat(post("/v1/events/e/guest-imports", large, "list").statusCode()).isEqualTo(200);
   }
 
   @Test
