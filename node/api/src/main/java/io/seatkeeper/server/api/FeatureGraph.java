@@ -257,7 +257,8 @@ final class FeatureGraph {
             orders.retention(),
             tickets.barcodes(),
             mails.notifications(),
-            buyers.reissuer()));
+            buyers.reissuer(),
+            checkout.checkoutGuard()));
     EventsFeature events =
         register(
             new EventsFeature(

@@ -26,6 +26,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -63,6 +64,7 @@ final class GuestBooker {
   private final BuyerRetentionPolicy retention;
   private final NotificationService notifications;
   private final OrderReissuer reissuer;
+  private final CheckoutGuard checkoutGuard;
   private final SecureRandom random = new SecureRandom();
 
   GuestBooker(
@@ -73,7 +75,8 @@ final class GuestBooker {
       OrderOperations operations,
       BuyerRetentionPolicy retention,
       NotificationService notifications,
-      OrderReissuer reissuer) {
+      OrderReissuer reissuer,
+      CheckoutGuard checkoutGuard) {
     this.personalData = personalData;
     this.dispatcher = dispatcher;
     this.time = time;
@@ -82,6 +85,7 @@ final class GuestBooker {
     this.retention = retention;
     this.notifications = notifications;
     this.reissuer = reissuer;
+    this.checkoutGuard = checkoutGuard;
   }
 
   /**
@@ -273,12 +277,13 @@ final class GuestBooker {
   void updateBuyer(EventMetadata event, ImportedOrder imported, Buyer next)
       throws InterruptedException {
     PersonalDataStore.StoredBuyer before = Objects.requireNonNull(imported.buyer);
+    OrderService.LoadedOrder order =
+        reissuer.complete(orders.find(event, imported.order.reference()), before);
+    if (!next.mail().equalsIgnoreCase(before.buyer().mail())) {
+      checkoutGuard.changeAddress(order, before.buyer().mail(), next.mail(), false);
+    }
     var _ =
-        reissuer.saveBuyer(
-            reissuer.complete(orders.find(event, imported.order.reference()), before),
-            before,
-            updatedBuyer(imported, next),
-            before.endsWallMillis());
+        reissuer.saveBuyer(order, before, updatedBuyer(imported, next), before.endsWallMillis());
   }
 
   void sendTickets(EventMetadata metadata, ImportedOrder imported) throws InterruptedException {

@@ -29,6 +29,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.export.SeatListQuery;
 import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -99,6 +100,7 @@ final class GuestListImportEndpoint {
       BuyerRetentionPolicy retention,
       NotificationService notifications,
       OrderReissuer reissuer,
+      CheckoutGuard checkoutGuard,
       ImportedBarcodeStore barcodes,
       ImportLimiter importLimiter,
       ImportAnswerStore answers,
@@ -113,7 +115,15 @@ final class GuestListImportEndpoint {
     this.removals = removals;
     this.booker =
         new GuestBooker(
-            personalData, dispatcher, time, orders, operations, retention, notifications, reissuer);
+            personalData,
+            dispatcher,
+            time,
+            orders,
+            operations,
+            retention,
+            notifications,
+            reissuer,
+            checkoutGuard);
   }
 
   Route route(String path) {

@@ -4,6 +4,7 @@ import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Prices;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.LabelResolver;
 import java.util.ArrayList;
@@ -135,11 +136,17 @@ final class GuestSeatChooser {
   private void findFreeSpots() {
     freeSpots.or(
         event.read(
-            (_, seen) -> {
+            (view, seen) -> {
               BitSet free = new BitSet();
               for (int spot = 0; spot < venue.spotCount(); spot++) {
                 free.set(spot, seen.freeToPublic(venue.objectAt(spot)) > 0);
               }
+              // The parties of an interrupted import then get the same seats, and their orders.
+              view.orders(event.number()).stream()
+                  .filter(
+                      each -> each.state() == OrderState.OPEN && ImportedOrders.isImported(each))
+                  .flatMap(each -> each.lines().stream())
+                  .forEach(line -> free.set(venue.spotOf(line.object())));
               return free;
             }));
     for (int spot = 0; spot < venue.spotCount(); spot++) {

@@ -30,7 +30,6 @@ final class ImportedOrders {
 
   /** Reads the orders, which takes far less memory than indexing them. */
   static List<OrderView> listOrders(EventMetadata event) {
-    // Complimentary tickets from the counter have the same code, but a hold token as their buyer.
     return event
         .shard()
         .read(
@@ -38,11 +37,15 @@ final class ImportedOrders {
                 view.orders(event.number()).stream()
                     .filter(
                         each ->
-                            each.code().equals(ExternallyPaidOrders.CODE.code())
-                                && each.buyer().isEmpty()
+                            isImported(each)
                                 && each.state() != OrderState.OPEN
                                 && each.state() != OrderState.EXPIRED)
                     .toList());
+  }
+
+  /** Complimentary tickets from the counter have the same code, but a hold token as their buyer. */
+  static boolean isImported(OrderView order) {
+    return ExternallyPaidOrders.includes(order) && order.buyer().isEmpty();
   }
 
   /**

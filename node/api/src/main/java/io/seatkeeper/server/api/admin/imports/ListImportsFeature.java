@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
+import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -27,7 +28,8 @@ public final class ListImportsFeature extends ApiFeature {
       BuyerRetentionPolicy retention,
       ImportedBarcodeStore barcodes,
       NotificationService notifications,
-      OrderReissuer reissuer) {
+      OrderReissuer reissuer,
+      CheckoutGuard checkoutGuard) {
     PromoCodeImportEndpoint codes =
         new PromoCodeImportEndpoint(
             context.personalData(),
@@ -50,6 +52,7 @@ public final class ListImportsFeature extends ApiFeature {
             retention,
             notifications,
             reissuer,
+            checkoutGuard,
             barcodes,
             importLimiter,
             answers,

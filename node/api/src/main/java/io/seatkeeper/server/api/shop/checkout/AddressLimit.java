@@ -152,6 +152,7 @@ public final class AddressLimit implements MoveParticipant {
       EventMetadata near, LimitedEvent event, List<OrderView> batch) {
     String workspace = near.workspace();
     Map<String, Integer> lastNumbers = new HashMap<>();
+    Map<String, Set<String>> counted = new HashMap<>();
     List<PersonalDataChange> changes = new ArrayList<>();
     for (OrderView order : batch) {
       String reference = order.reference();
@@ -162,7 +163,7 @@ public final class AddressLimit implements MoveParticipant {
       }
       String prefix = keyPrefix(near, event, mail);
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
-      if (records.stream().noneMatch(record -> orderReference(record).equals(reference))) {
+      if (!counted.computeIfAbsent(prefix, _ -> orderReferences(records)).contains(reference)) {
         int number = lastNumbers.merge(prefix, nextNumber(prefix, records), (last, _) -> last + 1);
         changes.add(
             KIND.put(
@@ -174,6 +175,10 @@ public final class AddressLimit implements MoveParticipant {
       }
     }
     return changes;
+  }
+
+  private static Set<String> orderReferences(List<PersonalDataRecord> records) {
+    return records.stream().map(AddressLimit::orderReference).collect(Collectors.toSet());
   }
 
   private static int nextNumber(String prefix, List<PersonalDataRecord> records) {

@@ -29,7 +29,10 @@ record UncheckedOrders(
     ShardRouter shards, EventDirectory events, PersonalDataStore personalData, AddressLimit limit)
     implements CommandDispatcher.BeforeCommand {
 
-  /** Counts an order that is about to be booked. Staff keep selling without personal data. */
+  /**
+   * Counts an order that is about to be booked. Staff keep selling without personal data. An import
+   * books hundreds at once, which would compete for one address's records, so they count later.
+   */
   void beforePayment(EventMetadata near, String reference) throws InterruptedException {
     OrderView order =
         near.shard()
@@ -38,6 +41,7 @@ record UncheckedOrders(
                   OrderView found = view.order(near.number(), reference);
                   return found == null
                           || found.state() != OrderState.OPEN
+                          || ExternallyPaidOrders.includes(found)
                           || AddressLimit.limitedEvents(view, found.events()).isEmpty()
                       ? null
                       : found;

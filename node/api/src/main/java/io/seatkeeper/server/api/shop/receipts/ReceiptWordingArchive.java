@@ -11,6 +11,7 @@ import io.seatkeeper.core.command.Command.SetPrices;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Command.UpdateEvent;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
@@ -31,6 +32,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -186,16 +188,25 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
       return;
     }
     String workspace = event.workspace();
-    ReceiptSeller seller = currentSeller(workspace);
     // Older nodes would issue the receipt.
-    if (!seller.hasName()
+    while (!currentSeller(workspace).hasName()
         && !sellerHistory(workspace).requiresSeller()
         && VersionedFeature.SAFE_CHANGES.isEnabledAt(
             shardRouter.catalogue().read(ShardView::behaviourVersion))) {
-      WordingVersion issued =
-          new WordingVersion(latestWallMillis(shardRouter.shards()), null, seller);
-      histories.update(
-          workspace, SELLER, history -> history.withVersion(issued).withSellerRequired());
+      requireSeller(workspace);
+    }
+  }
+
+  /** Of many payments at once, one stores the mark, and the others only wait to see it. */
+  private void requireSeller(String workspace) throws InterruptedException {
+    Versioned<WordingHistory> stored = histories.get(workspace, SELLER);
+    WordingVersion issued =
+        new WordingVersion(latestWallMillis(shardRouter.shards()), null, currentSeller(workspace));
+    WordingHistory marked = stored.record().withVersion(issued).withSellerRequired();
+    if (!OrderOperations.tryRun(
+        () -> histories.store(workspace, SELLER, stored.revision(), marked),
+        Rejection.PAPER_CHANGED)) {
+      CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
     }
   }
 

@@ -99,21 +99,37 @@ class CheckoutTest {
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
   }
 
+  private static boolean hasPurchase(String mail) {
+    return server
+        .post("/v1/people/copy", JsonObject.of("mail", mail).encode())
+        .body()
+        .contains("\"purchase\"");
+  }
+
+  private static void importGuest(TestShop shop, String mail) {
+    String list = "Name,Email,Seat\nGuest,%s,Stalls-A-1\n".formatted(mail);
+    Map<String, String> headers = new HashMap<>(TestServer.freshKey());
+    headers.put("Content-Type", "text/csv");
+    String path = shop.path("/guest-imports?update=true");
+    succeeded(server.send("POST", path, server.secretKey(), list, headers));
+    server.advanceUntil("it is counted", Duration.ofSeconds(1), () -> hasPurchase(mail));
+  }
+
+  @Test
+  void shouldCountAnImportedOrderOnlyForItsCorrectedAddress() {
+    TestShop shop = limitedToTwo("reimported");
+    importGuest(shop, "mistyped@example.org");
+
+    importGuest(shop, "retyped@example.org");
+
+    assertThat(hasPurchase("mistyped@example.org")).isFalse();
+  }
+
   @Test
   void shouldCountImportedOrders() {
     TestShop shop = limitedToTwo("imported");
-    String list = "Name,Email,Seat\nGuest,guest@example.org,Stalls-A-1\n";
-    Map<String, String> headers = new HashMap<>(TestServer.freshKey());
-    headers.put("Content-Type", "text/csv");
-    succeeded(server.send("POST", shop.path("/guest-imports"), server.secretKey(), list, headers));
-    server.advanceUntil(
-        "it is counted",
-        Duration.ofSeconds(1),
-        () ->
-            server
-                .post("/v1/people/copy", "{\"mail\":\"guest@example.org\"}")
-                .body()
-                .contains("\"purchase\""));
+
+    importGuest(shop, "guest@example.org");
 
     assertThat(
             pay(shop, shop.order("Stalls-A-2", "Stalls-A-3"), "{'mail':'guest@example.org'}")
