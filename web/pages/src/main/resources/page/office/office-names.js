@@ -10,10 +10,10 @@ const NAME_FRESH_MILLIS = 60_000;
 
 /**
  * When an evening is: "Fri, Feb 5, 2027, 7:30 PM"; empty where nobody has said it.
- * @param {{startsAt?: string, timeZone?: string}} evening
+ * @param {{startsAt?: string, endsAt?: string, timeZone?: string}} evening
  */
-export function dateOf({ startsAt, timeZone }) {
-  return startsAt ? timeAt(startsAt, timeZone || 'UTC', { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric', hour: 'numeric', minute: '2-digit' }) : '';
+export function dateOf({ startsAt, endsAt, timeZone }) {
+  return startsAt ? timeAt(startsAt, timeZone || 'UTC', { weekday: 'short', day: 'numeric', month: 'short', year: 'numeric', hour: 'numeric', minute: '2-digit' }, endsAt) : '';
 }
 
 /**

@@ -23,6 +23,7 @@ const TIMES = /** @type {const} */ ({ starts: 'startsAt', doors: 'doorsAt', ends
  *   text?: string, organiser?: string, website?: string, ageLimit?: number, access?: string, picture?: string,
  *   listed?: boolean, saleEndsAt?: string}} Show
  */
+/** @typedef {{show: Show, revision: number}} KeptShow */
 
 /** What buyers, calendars and search engines read of a show. */
 export class OfficeShow extends OfficePart {
@@ -58,14 +59,21 @@ export class OfficeShow extends OfficePart {
     this.pinned = new Set();
     /** The form's values when it was last loaded or saved. @type {Record<string, unknown>} */
     this.stored = {};
+    /** The same as the form would send them. @type {Show} */
+    this.unedited = {};
+    this.revision = 0;
   }
 
   connectedCallback() {
     super.connectedCallback();
-    this.latest(() => this.desk.get(eventPath(this.event, 'show')), (/** @type {{show: Show}} */ { show }) => {
-      this.show = show;
-      this.picture = show.picture ?? '';
-    });
+    this.latest(() => this.desk.get(eventPath(this.event, 'show')), (/** @type {KeptShow} */ kept) => this.take(kept));
+  }
+
+  /** @param {KeptShow} kept */
+  take({ show, revision }) {
+    this.show = show;
+    this.revision = revision;
+    this.picture = show.picture ?? '';
   }
 
   /** The zone in which the form tells times. */
@@ -130,14 +138,30 @@ export class OfficeShow extends OfficePart {
     const keep = ['doors', 'end', 'sales-end', ...(this.field('move-deadlines')?.checked === false ? ['tiers', 'payment-deadlines'] : [])];
     const rescheduling = { keep, notifyBuyers: this.field('notify')?.checked, allowSameTime: this.field('twin')?.checked };
     const name = this.field('name').value.trim();
-    await this.attempt(() => saveForDates(this, 'details', () => this.store(name, { ...show, rescheduling }), this.settingsToShare(), rescheduling.notifyBuyers));
+    await this.attempt(() => saveForDates(this, 'details', () => this.store(name, show, rescheduling), this.settingsToShare(), rescheduling.notifyBuyers));
+  }
+
+  /**
+   * Keeps what a colleague has changed since the form was loaded, or saving a subtitle would move the event back and email its buyers.
+   * @param {Show} typed
+   */
+  async withLaterChanges(typed) {
+    const { show, revision } = /** @type {KeptShow} */ (await this.desk.get(eventPath(this.event, 'show')));
+    const isSame = (/** @type {keyof Show} */ name, /** @type {Show | null} */ one, /** @type {Show | null} */ other) => JSON.stringify(one?.[name]) === JSON.stringify(other?.[name]);
+    /** @type {string[]} */
+    const moved = isSame('startsAt', typed, this.unedited) ? [] : [...Object.values(TIMES), 'timeZone'];
+    const later = /** @type {(keyof Show)[]} */ (Object.keys(typed))
+      .filter((name) => revision > this.revision && !moved.includes(name) && isSame(name, typed, this.unedited) && !isSame(name, show, this.show));
+    return { ...typed, ...Object.fromEntries(later.map((name) => [name, show[name]])) };
   }
 
   /**
    * @param {string} name
-   * @param {object} show
+   * @param {Show} typed
+   * @param {object} rescheduling
    */
-  async store(name, show) {
+  async store(name, typed, rescheduling) {
+    const show = { ...await this.withLaterChanges(typed), rescheduling };
     if (name !== this.name) {
       this.tell('changed', { known: await this.desk.patch(eventPath(this.event), { name }) });
     }
@@ -146,7 +170,7 @@ export class OfficeShow extends OfficePart {
       throw error;
     });
     const notifies = this.field('notify')?.checked;
-    this.show = kept.show;
+    this.take(kept);
     this.typed = null;
     this.hasTwin = false;
     this.pinned.clear();
@@ -158,6 +182,7 @@ export class OfficeShow extends OfficePart {
   updated(changed) {
     if (changed.has('show')) {
       this.stored = this.values();
+      this.unedited = this.show ? this.read() : {};
     }
   }
 
@@ -229,7 +254,7 @@ export class OfficeShow extends OfficePart {
 }
 
 /**
- * Whether a show is at another time or place than was said before.
+ * Whether a show is at another time or place than was said before, or gets a start that it lacked.
  *
  * @param {Show} before
  * @param {Show} after
@@ -237,7 +262,7 @@ export class OfficeShow extends OfficePart {
 function isMoved(before, after) {
   const said = (/** @type {Show} */ { startsAt, doorsAt, place }) => [startsAt && Date.parse(startsAt), doorsAt && Date.parse(doorsAt), place?.name, place?.street, place?.town];
   const then = said(before);
-  return said(after).some((fact, at) => then[at] && fact !== then[at]);
+  return said(after).some((fact, at) => then[at] && fact !== then[at]) || Boolean(after.startsAt && !before.startsAt);
 }
 
 customElements.define('office-show', OfficeShow);

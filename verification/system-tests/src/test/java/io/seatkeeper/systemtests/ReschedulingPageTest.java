@@ -70,6 +70,35 @@ class ReschedulingPageTest {
   }
 
   @Test
+  void shouldOfferToAnnounceTheStartOfAnEventThatHadNone() {
+    open("undated", "{'timeZone':'UTC'}");
+    try (BoxOfficeClerk clerk = clerk(Look.LIGHT, "undated/show")) {
+      clerk.find("#tell").waitFor();
+
+      clerk.fill("#starts", "2099-07-10T16:00");
+
+      assertThat(clerk.find("#notify").isChecked()).isTrue();
+    }
+  }
+
+  @Test
+  void shouldNotMoveAnEventBackFromAFormThatWasLeftOpen() {
+    TestShop shop = open("overtaken", MAY);
+    try (BoxOfficeClerk clerk = clerk(Look.LIGHT, "overtaken/show")) {
+      clerk.fill("#subtitle", "Two acts");
+      succeeded(server.put(shop.path("/show"), MAY.replace("05-06", "06-10").replace('\'', '"')));
+
+      clerk.click("#save-show");
+      clerk.awaitText("Saved.");
+
+      assertThat(server.get(shop.path("/show")).body())
+          .contains("Two acts", "2099-06-10T19:30")
+          .doesNotContain("2099-05-06");
+      assertThat(clerk.find("#starts").inputValue()).isEqualTo("2099-06-10T19:30");
+    }
+  }
+
+  @Test
   void shouldWarnOfASalesEndInThePast() {
     open("mistyped", MAY);
     try (BoxOfficeClerk clerk = clerk(Look.PHONE, "mistyped/show")) {
@@ -131,6 +160,10 @@ class ReschedulingPageTest {
 
       visitor.page().getByText(Pattern.compile("Fri.*–.*Sun")).first().waitFor();
       visitor.picture("festival");
+    }
+    try (BoxOfficeClerk clerk = clerk(Look.PHONE, "festival/show")) {
+      clerk.page().getByText(Pattern.compile("Fri.*–.*Sun")).first().waitFor();
+      clerk.checkLayout("office-festival");
     }
   }
 }

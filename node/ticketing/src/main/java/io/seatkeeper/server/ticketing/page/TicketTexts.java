@@ -75,8 +75,11 @@ public final class TicketTexts {
         .format(time.atZone(zone));
   }
 
-  /** Shorter than two dates in full, which would not fit on a ticket. */
-  public String formatSpan(Instant from, Instant to, ZoneId zone) {
+  /** A start, and its end if one is given. Two dates in full would not fit on a ticket. */
+  public String formatTimes(Instant from, @Nullable Instant to, ZoneId zone) {
+    if (to == null) {
+      return formatStart(from, zone);
+    }
     DateTimeFormatter brief =
         DateTimeFormatter.ofLocalizedPattern("yMMMEdjm").withLocale(locale).withZone(zone);
     return brief.format(from) + " – " + brief.format(to);

@@ -167,10 +167,8 @@ public final class TicketBodies {
       if (startsAt == null) {
         return null;
       }
-      Instant starts = Instant.parse(startsAt);
-      return endsAt == null
-          ? texts.formatStart(starts, ZoneId.of(timeZone))
-          : texts.formatSpan(starts, Instant.parse(endsAt), ZoneId.of(timeZone));
+      Instant ends = endsAt == null ? null : Instant.parse(endsAt);
+      return texts.formatTimes(Instant.parse(startsAt), ends, ZoneId.of(timeZone));
     }
   }
 

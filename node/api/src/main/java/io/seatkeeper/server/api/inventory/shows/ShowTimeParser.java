@@ -53,7 +53,7 @@ public record ShowTimeParser(
     return EventSpan.lastsSeveralDays(starts, ends, zone);
   }
 
-  public ShowTimeParser inZone(ZoneId other) {
+  ShowTimeParser inZone(ZoneId other) {
     return new ShowTimeParser(starts, ends, doors, saleEnds, other);
   }
 
@@ -105,7 +105,11 @@ public record ShowTimeParser(
     }
     try {
       Duration after = Duration.between(toLocalTime(starts), toLocalTime(time));
-      return toLocalTime(to).plus(after).atZone(zone).toInstant().toString();
+      Instant shifted = toLocalTime(to).plus(after).atZone(zone).toInstant();
+      // In the hour in which the clocks change, local times can lie on the wrong side of the start.
+      boolean keepsOrder =
+          Integer.signum(shifted.compareTo(to)) == Integer.signum(time.compareTo(starts));
+      return (keepsOrder ? shifted : to.plus(Duration.between(starts, time))).toString();
     } catch (DateTimeException _) {
       return null;
     }

@@ -14,6 +14,7 @@ import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -72,10 +73,12 @@ public final class OrderLinksEmail {
             .toBody(shown.order(), shown.keys(), shown.logMillis(), false, settings.pages());
     ShowTimeParser parser =
         ShowTimeParser.of(eventDetails.get(shown.workspace(), order.event()).record());
+    Instant starts = parser.starts();
+    Instant ends = parser.lastsSeveralDays() ? parser.ends() : null;
     String when =
-        parser.starts() == null
+        starts == null
             ? ""
-            : ", " + emailTexts.ticketTexts().formatStart(parser.starts(), parser.zone());
+            : ", " + emailTexts.ticketTexts().formatTimes(starts, ends, parser.zone());
     body.link(
         emailTexts.orderLinkLabel(order.eventName(), order.order()) + when, orderUrl(lost, order));
   }

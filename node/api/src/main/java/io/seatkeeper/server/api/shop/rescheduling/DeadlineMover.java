@@ -43,18 +43,21 @@ record DeadlineMover(
         continue;
       }
       Instant due = Instant.ofEpochMilli(payment.deadlineMillis(order));
-      Instant moved =
-          to.isBefore(from)
-              ? Collections.min(List.of(due, advanced(event, payment, to)))
-              : Collections.max(List.of(due, postponed(event, order, payment)));
+      Instant moved = due;
+      if (to.isAfter(from)) {
+        moved = Collections.max(List.of(moved, postponed(event, order, payment)));
+      }
+      // After a start in the past, the deadline still refers to an unknown start before that.
+      if (to.isBefore(from) || !from.isAfter(time.instant())) {
+        moved = Collections.min(List.of(moved, advanced(event, payment, to)));
+      }
+      long movedMillis = moved.toEpochMilli();
       if (!moved.equals(due)) {
         // Each rejection means that the order has changed, or that the cluster cannot do this yet.
         OrderOperations.tryRun(
             () ->
                 operations.moveDeadline(
-                    orders.find(event, order.reference()),
-                    due.toEpochMilli(),
-                    moved.toEpochMilli()),
+                    orders.find(event, order.reference()), due.toEpochMilli(), movedMillis),
             Rejection.ORDER_ENDED,
             Rejection.ORDER_STEP_NOT_POSSIBLE,
             Rejection.MALFORMED_COMMAND,

@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.inventory.shows.EventTimeRules;
 import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.TierMove;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Instant;
@@ -93,26 +94,33 @@ public final class EventRescheduler {
     }
     PendingFollowUp stored = followUps.get(event.workspace(), event.key()).record();
     PendingFollowUp earlier = stored.appliesTo(before) ? stored : PendingFollowUp.NONE;
-    ShowTimeParser was = ShowTimeParser.of(before);
+    String lastStart = before.startsAt() == null ? stored.lastStart() : before.startsAt();
+    Instant from = lastStart == null ? null : Instant.parse(lastStart);
     ShowTimeParser now = ShowTimeParser.of(after);
-    Instant from = was.starts();
     Instant to = now.starts();
-    boolean movesDeadlines =
-        from != null && !from.equals(to) && !options.keeps("payment-deadlines");
+    List<TierMove> tierMoves = List.of();
+    String deadlinesFrom = earlier.deadlinesFrom();
+    if (from != null && to != null && !from.equals(to)) {
+      if (!options.keeps("tiers")) {
+        tierMoves = tiers.plan(event, from, to, now.zone());
+      }
+      if (deadlinesFrom == null && !options.keeps("payment-deadlines")) {
+        deadlinesFrom = lastStart;
+      }
+    }
+    // An event's first start is part of setting it up, so it is announced only on request.
+    boolean announcesStart =
+        before.startsAt() == null
+            && to != null
+            && (from != null || Boolean.TRUE.equals(options.notifyBuyers()));
+    boolean notifies =
+        (announcesStart || PendingFollowUp.contradicts(oldFacts, facts))
+            && !Boolean.FALSE.equals(options.notifyBuyers());
     PendingFollowUp next =
         new PendingFollowUp(
-            facts,
-            from == null || to == null || from.equals(to) || options.keeps("tiers")
-                ? List.of()
-                : tiers.plan(event, was.inZone(now.zone()), to),
-            earlier.deadlinesFrom() == null && movesDeadlines
-                ? before.startsAt()
-                : earlier.deadlinesFrom(),
-            earlier.notifiesBuyers()
-                || (PendingFollowUp.contradicts(oldFacts, facts)
-                    && !Boolean.FALSE.equals(options.notifyBuyers())));
+            facts, tierMoves, deadlinesFrom, earlier.notifiesBuyers() || notifies, lastStart);
     // The work of an attempt that failed must not count for a change that declines it.
-    if (next.hasWork() || stored.hasWork()) {
+    if (next.hasWork() || next.awaitsStart() || !stored.equals(PendingFollowUp.NONE)) {
       followUps.store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, next);
     }
   }

@@ -48,7 +48,12 @@ record FollowUpTask(
       if (applies && cancellations.find(visit.workspace(), visit.key()) == null) {
         complete(visit.findIn(events), stored.record(), show);
       }
-      followUps.delete(visit.workspace(), visit.key(), stored.revision());
+      if (!applies || !stored.record().awaitsStart()) {
+        followUps.delete(visit.workspace(), visit.key(), stored.revision());
+      } else if (stored.record().hasWork()) {
+        followUps.store(
+            visit.workspace(), visit.key(), stored.revision(), stored.record().withoutWork());
+      }
     }
   }
 

@@ -25,15 +25,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param facts see {@link #factsOf}
  * @param deadlinesFrom the start that payment deadlines still refer to; null if they stay
+ * @param lastStart the start before the change. It is kept for as long as the event has none.
  */
 @Json
 public record PendingFollowUp(
     List<String> facts,
     List<TierMove> tiers,
     @Nullable String deadlinesFrom,
-    boolean notifiesBuyers) {
+    boolean notifiesBuyers,
+    @Nullable String lastStart) {
 
-  static final PendingFollowUp NONE = new PendingFollowUp(List.of(), List.of(), null, false);
+  static final PendingFollowUp NONE = new PendingFollowUp(List.of(), List.of(), null, false, null);
 
   public static final DocumentKind<PendingFollowUp> KIND =
       new DocumentKind<>(
@@ -76,6 +78,15 @@ public record PendingFollowUp(
   }
 
   PendingFollowUp withoutTiers() {
-    return new PendingFollowUp(facts, List.of(), deadlinesFrom, notifiesBuyers);
+    return new PendingFollowUp(facts, List.of(), deadlinesFrom, notifiesBuyers, lastStart);
+  }
+
+  /** Whether the event was postponed to a date that has yet to be announced. */
+  boolean awaitsStart() {
+    return lastStart != null && facts.getFirst().isEmpty();
+  }
+
+  PendingFollowUp withoutWork() {
+    return new PendingFollowUp(facts, List.of(), null, false, lastStart);
   }
 }

@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.TierMove;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,8 +21,13 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   /** A time that has passed stays, or a postponement would bring an early bird back. */
-  List<TierMove> plan(EventMetadata event, ShowTimeParser before, Instant starts) {
+  List<TierMove> plan(EventMetadata event, Instant oldStart, Instant starts, ZoneId zone) {
     long now = time.millis();
+    // A start in the past may be a typing error, whose correction could not revive ended tiers.
+    if (Math.min(oldStart.toEpochMilli(), starts.toEpochMilli()) <= now) {
+      return List.of();
+    }
+    ShowTimeParser before = new ShowTimeParser(oldStart, null, null, null, zone);
     List<TierMove> moves = new ArrayList<>();
     for (TicketType type : latestPrices(event).ticketTypes()) {
       long from = type.tier().fromWallMillis();

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.rescheduling;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
@@ -118,6 +119,16 @@ class ReschedulingTest {
         .doesNotContainKey("rescheduling");
   }
 
+  @Test
+  void shouldKeepTheDoorsBeforeAStartJustAfterTheClocksGoForward() {
+    TestShop shop = TestShop.open(server, "after-hours");
+    String doors = "'doorsAt':'2099-03-22T01:30:00Z','timeZone':'Europe/Zurich'";
+    describe(shop, "'startsAt':'2099-03-22T02:00:00Z'", doors);
+
+    assertThat(describe(shop, "'startsAt':'2099-03-29T01:00:00Z'", doors).getString("doorsAt"))
+        .isEqualTo("2099-03-29T00:30:00Z");
+  }
+
   @ParameterizedTest
   @CsvSource({"doors, /doorsAt", "end, /endsAt"})
   void shouldNameAKeptTimeThatContradictsTheStart(String kept, String field) {
@@ -165,6 +176,19 @@ class ReschedulingTest {
     assertThat(shop.state(shop.buy("Stalls-A-1"))).isEqualTo("captured");
   }
 
+  @Test
+  void shouldReopenASaleThatWasArchivedBeforeThePostponement() {
+    TestShop shop = TestShop.open(server, "archived");
+    String ended = "'saleEndsAt':'" + inDays(-2) + "'";
+    describe(shop, startsAt(inDays(-1)), ended);
+    awaitSale(shop, "closed");
+    TestArchives.all(server, shop.event());
+
+    describe(shop, startsAt(inDays(30)), ended);
+
+    awaitSale(shop, "on-sale");
+  }
+
   @ParameterizedTest
   @CsvSource({"/sale/state, state, '\"closed\"'", "/calling-off, returnMoney, false"})
   void shouldNotReopenASaleThatStaffClosedOrCancelled(String path, String field, String value) {
@@ -203,6 +227,22 @@ class ReschedulingTest {
 
     assertThat(server.get(shop.path("/prices")).body())
         .contains("\"until\":\"" + inDays(days), "\"until\":\"" + inDays(-1));
+  }
+
+  @Test
+  void shouldKeepATierWhileAStartInThePastIsCorrected() {
+    TestShop shop = TestShop.open(server, "tier-last-year");
+    describe(shop, startsAt(inDays(20)));
+    String until = "\"until\":\"" + inDays(10) + "\"";
+    succeeded(
+        server.put(
+            shop.path("/prices"),
+            TestShop.PRICES.replace("\"Child\"", "\"Child\",\"tier\":{" + until + "}")));
+
+    describe(shop, startsAt(inDays(-345)));
+    describe(shop, startsAt(inDays(20)));
+
+    assertThat(server.get(shop.path("/prices")).body()).contains(until);
   }
 
   private static Opened reserve(TestShop shop, int startsInDays) {
@@ -255,6 +295,40 @@ class ReschedulingTest {
     awaitFollowUp(shop);
 
     assertThat(deadline(shop, order)).isEqualTo(inDays(30).minus(Duration.ofHours(2)));
+  }
+
+  @Test
+  void shouldAdvanceADeadlineWhenAStartInThePastIsCorrected() {
+    TestShop shop = TestShop.open(server, "due-last-year");
+    Opened order = reserve(shop, 30);
+    describe(shop, startsAt(inDays(-355)));
+    awaitFollowUp(shop);
+
+    describe(shop, startsAt(inDays(10)));
+    awaitFollowUp(shop);
+
+    assertThat(deadline(shop, order)).isEqualTo(inDays(10).minus(Duration.ofHours(2)));
+  }
+
+  @Test
+  void shouldFollowUpOnTheNewDateOfAnEventThatWasPostponedWithoutOne() {
+    TestShop shop = TestShop.open(server, "undated");
+    Opened order = reserve(shop, 30);
+    TestResale gala = TestResale.open(server, "undated-gala", 1);
+    describe(gala.shop(), MARCH);
+    gala.sell("undated@example.org", "A-1");
+    describe(shop);
+    describe(gala.shop());
+    await("the buyer is told", () -> updatesTo("undated@example.org").size() == 1);
+    server.advance(Duration.ofMinutes(1));
+
+    describe(shop, startsAt(inDays(60)));
+    describe(gala.shop(), JULY);
+    awaitFollowUp(shop);
+
+    assertThat(deadline(shop, order)).isEqualTo(inDays(60).minus(Duration.ofHours(2)));
+    await("the buyer is told again", () -> updatesTo("undated@example.org").size() == 2);
+    assertThat(updatesTo("undated@example.org").getLast()).contains("July");
   }
 
   @Test
