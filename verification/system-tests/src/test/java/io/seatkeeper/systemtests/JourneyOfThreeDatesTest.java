@@ -88,7 +88,7 @@ class JourneyOfThreeDatesTest {
       buyer.click("#pay");
       buyer.find("a.order").waitFor();
       String link = requireNonNull(buyer.find("a.order").getAttribute("href"));
-      return link.replaceFirst(".*/o/[^/]+/([^?]+).*", "$1");
+      return link.replaceFirst(".*/o/[^/]+/([^?#]+).*", "$1");
     }
   }
 
