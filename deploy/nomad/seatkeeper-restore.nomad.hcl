@@ -27,10 +27,16 @@ variable "until" {
   default = ""
 }
 
-# Whether the cluster stays read-only until `seatkeeper admin promote`. Recommended.
-variable "quarantine" {
+# Restores in spite of the losses that a failed run has named.
+variable "accept_loss" {
   type    = bool
   default = false
+}
+
+# Has no effect: the cluster is always read-only until `seatkeeper admin promote`.
+variable "quarantine" {
+  type    = bool
+  default = true
 }
 
 # Where the job may run. With cells, only the cell's own datacenters.
@@ -96,7 +102,7 @@ case $FROM in
 esac
 [ ! -s /secrets/identity ] || set -- "$@" --identity /secrets/identity
 [ ! -s /secrets/sealing.keys ] || set -- "$@" --sealing-keys /secrets/sealing.keys
-exec seatkeeper admin restore --config /local/seatkeeper.yaml --from "$from" "$@" $${UNTIL:+--until "$UNTIL"} $QUARANTINE
+exec seatkeeper admin restore --config /local/seatkeeper.yaml --from "$from" "$@" $${UNTIL:+--until "$UNTIL"} $ACCEPT_LOSS
 EOT
       }
 
@@ -125,9 +131,9 @@ EOT
       }
 
       env {
-        FROM       = var.from
-        UNTIL      = var.until
-        QUARANTINE = var.quarantine ? "--quarantine" : ""
+        FROM        = var.from
+        UNTIL       = var.until
+        ACCEPT_LOSS = var.accept_loss ? "--accept-loss" : ""
       }
 
       volume_mount {

@@ -149,6 +149,8 @@ restore:
   until: ""
   # A Secret with sealing.keys (your saved copy), identity (the age private key of an encrypted backup), or both.
   existingSecret: ""
+  # Restores in spite of the losses that a failed Job has named.
+  acceptLoss: false
 
 service:
   type: ClusterIP

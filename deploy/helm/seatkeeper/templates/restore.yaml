@@ -53,7 +53,7 @@ spec:
               [ ! -e $keys/sealing.keys ] || set -- "$@" --sealing-keys $keys/sealing.keys
               [ $# -gt 0 ] || { echo "The Secret in restore.existingSecret has neither identity nor sealing.keys." >&2; exit 2; }
               {{- end }}
-              exec seatkeeper admin restore --config /etc/seatkeeper/seatkeeper.yaml --from "$from" "$@" ${UNTIL:+--until "$UNTIL"}{{ if $restore.quarantine }} --quarantine{{ end }}
+              exec seatkeeper admin restore --config /etc/seatkeeper/seatkeeper.yaml --from "$from" "$@" ${UNTIL:+--until "$UNTIL"}{{ if $restore.acceptLoss }} --accept-loss{{ end }}
           env:
             - name: FROM
               value: {{ $restore.from | quote }}

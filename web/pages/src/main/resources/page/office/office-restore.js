@@ -13,9 +13,21 @@ const PATIENCE_MILLIS = 300_000;
 /** @typedef {{quarantined: boolean, pending: number, restorePoint?: string, backupEnd?: string}} Status */
 /** @typedef {{event: string, order: string, change: string, taken: string[], returned: string[], total?: number, currency?: string, digits?: number}} Sale */
 /** @typedef {{event: string, order: string, reason: string}} Conflict */
+/** @typedef {{startsAt?: string, timeZone?: string, place?: {name: string, street?: string, town?: string}}} Details */
+/** @typedef {{event: string, change: string, restored?: Details, later?: Details}} EventChange */
+/** @typedef {{event: string, change: string, reason: string}} EventConflict */
+/** @typedef {{items: Sale[], eventChanges?: EventChange[]}} Pending */
 /** @typedef {{question: string, button: string, action: () => Promise<void>}} Confirmation */
 
-/** After a restore: a notice on every page, and on its own page the later sales and the promotion. */
+/**
+ * @param {string} change date or venue
+ * @param {Details} details
+ */
+function describe(change, { startsAt, timeZone, place }) {
+  return (change === 'date' ? when(startsAt, timeZone) : [place?.name, place?.street, place?.town].filter(Boolean).join(', ')) || '–';
+}
+
+/** After a restore: a notice on every page, and on its own page the later changes and the promotion. */
 export class OfficeRestore extends OfficePart {
   static properties = {
     open: { type: Boolean },
@@ -23,6 +35,8 @@ export class OfficeRestore extends OfficePart {
     status: { state: true },
     sales: { state: true },
     conflicts: { state: true },
+    eventChanges: { state: true },
+    eventConflicts: { state: true },
     confirmation: { state: true },
   };
 
@@ -46,6 +60,10 @@ export class OfficeRestore extends OfficePart {
     this.sales = [];
     /** @type {Conflict[]} */
     this.conflicts = [];
+    /** @type {EventChange[]} */
+    this.eventChanges = [];
+    /** @type {EventConflict[]} */
+    this.eventConflicts = [];
     /** @type {Confirmation | null} */
     this.confirmation = null;
   }
@@ -60,10 +78,11 @@ export class OfficeRestore extends OfficePart {
   /** Only the page itself reports a failure: other pages have their own errors to show. */
   async load() {
     const ask = () => Promise.all([this.desk.get(PATH), this.open ? this.desk.get(`${PATH}/later-sales?limit=${SHOWN}`) : { items: [] }])
-      .then((both) => this.desk.names.learnOf(both[1].items).then(() => both));
-    await this.latest(ask, (/** @type {[Status, {items: Sale[]}]} */ [status, { items }]) => {
+      .then((both) => this.desk.names.learnOf([...both[1].items, ...both[1].eventChanges ?? []]).then(() => both));
+    await this.latest(ask, (/** @type {[Status, Pending]} */ [status, { items, eventChanges }]) => {
       this.status = status;
       this.sales = items;
+      this.eventChanges = eventChanges ?? [];
     });
   }
 
@@ -76,15 +95,17 @@ export class OfficeRestore extends OfficePart {
 
   /**
    * @param {'apply' | 'discard'} decision
-   * @param {Sale} [sale] none for all
+   * @param {{event?: string, orders?: string[], changes?: string[]}} [chosen] none for all
    */
-  async decide(decision, sale) {
+  async decide(decision, chosen) {
     await this.attempt(async () => {
-      const body = { decision, event: sale?.event, orders: sale && [sale.order] };
-      const { decided, conflicts } = await this.desk.ask('POST', `${PATH}/reconciliations`, body, undefined, { patienceMillis: PATIENCE_MILLIS });
+      const body = { decision, ...chosen };
+      const { decided, conflicts, eventConflicts = [] } = await this.desk.ask('POST', `${PATH}/reconciliations`, body, undefined, { patienceMillis: PATIENCE_MILLIS });
       this.conflicts = conflicts;
-      this.say(conflicts.length > 0 ? text('restore.conflicts', { done: number(decided) }) : text(`restore.done.${decision}`, { done: number(decided) }),
-        conflicts.length > 0 ? 'warn' : 'good');
+      this.eventConflicts = eventConflicts;
+      const blocked = conflicts.length + eventConflicts.length > 0;
+      const done = chosen?.changes ? 'restore.event.done' : `restore.done.${decision}`;
+      this.say(text(blocked ? 'restore.conflicts' : done, { done: number(decided) }), blocked ? 'warn' : 'good');
       await this.load();
     });
   }
@@ -122,7 +143,9 @@ export class OfficeRestore extends OfficePart {
     const promote = () => this.confirm({ question: text('restore.promoteAsk'), button: text('restore.promote'), action: () => this.promote() });
     return html`<div class="stack" id="restore"><h1>${text('restore.title')}</h1>
       <p>${restorePoint ? text('restore.point', { point: when(restorePoint), end: when(backupEnd) }) : text('restore.never')}</p>
-      ${restorePoint ? this.renderSales(pending) : nothing}
+      ${this.eventChanges.length > 0 ? html`<section class="card stack" id="event-changes"><h2>${text('restore.events')}</h2>
+        <p class="hint">${text('restore.eventsHint')}</p><ul>${this.eventChanges.map((each) => this.renderEventChange(each))}</ul></section>` : nothing}
+      ${restorePoint ? this.renderSales(Math.max(0, pending - this.eventChanges.length)) : nothing}
       ${quarantined ? html`<section class="card stack"><h2>${text('restore.quarantine')}</h2>
         <p>${text('restore.quarantined')} ${text('restore.promoteHint')}</p>
         ${this.owner ? html`<div><button class=${pending > 0 ? 'plain' : 'go'} id="promote" ?disabled=${this.busy} @click=${promote}>${text('restore.promote')}</button></div>` : nothing}
@@ -132,8 +155,10 @@ export class OfficeRestore extends OfficePart {
 
   /** @param {number} pending */
   renderSales(pending) {
+    const applyAll = () => (this.eventChanges.length === 0 ? this.decide('apply')
+      : this.confirm({ question: text('restore.applyAllAsk'), button: text('restore.applyAll'), action: () => this.decide('apply') }));
     return html`<section class="card stack"><div class="line ends"><h2>${text('restore.sales')}</h2>
-        ${pending > 0 && this.owner ? html`<button class="go" id="apply-all" ?disabled=${this.busy} @click=${() => this.decide('apply')}>${text('restore.applyAll')}</button>` : nothing}</div>
+        ${pending > 0 && this.owner ? html`<button class="go" id="apply-all" ?disabled=${this.busy} @click=${applyAll}>${text('restore.applyAll')}</button>` : nothing}</div>
       ${pending === 0 ? html`<p>${text('restore.none')}</p>` : html`<p class="hint">${text('restore.hint')}
           ${pending > this.sales.length ? text('restore.more', { shown: number(this.sales.length), total: number(pending) }) : ''}</p>
         <ul>${this.sales.map((sale) => this.renderSale(sale))}</ul>`}</section>`;
@@ -144,13 +169,31 @@ export class OfficeRestore extends OfficePart {
     const { event, order, change, taken, returned, total, currency, digits } = sale;
     const conflict = this.conflicts.find((each) => each.event === event && each.order === order);
     const seats = [...taken.map((label) => `+ ${label}`), ...returned.map((label) => `− ${label}`)].join(', ');
-    const discard = () => this.confirm({ question: text('restore.discardAsk', { order }), button: text('restore.discard'), action: () => this.decide('discard', sale) });
+    const chosen = { event, orders: [order] };
+    const discard = () => this.confirm({ question: text('restore.discardAsk', { order }), button: text('restore.discard'), action: () => this.decide('discard', chosen) });
     return html`<li class="line"><div class="grow">
         <p><strong>${text(`restore.change.${change}`)}</strong> <code>${order}</code>${total === undefined ? '' : ` · ${money(total, currency ?? '', digits ?? 0)}`}</p>
         <p class="hint">${this.desk.names.of(event)}${seats ? ` · ${seats}` : ''}</p>
         ${conflict ? html`<p class="notice warn" lang="en">${conflict.reason}</p>` : nothing}</div>
-      ${this.owner ? html`<button class="plain apply" ?disabled=${this.busy} @click=${() => this.decide('apply', sale)}>${text('restore.apply')}</button>
+      ${this.owner ? html`<button class="plain apply" ?disabled=${this.busy} @click=${() => this.decide('apply', chosen)}>${text('restore.apply')}</button>
         <button class="plain discard" ?disabled=${this.busy} @click=${discard}>${text('restore.discard')}</button>` : nothing}</li>`;
+  }
+
+  /** @param {EventChange} pending */
+  renderEventChange({ event, change, restored, later }) {
+    const conflict = this.eventConflicts.find((each) => each.event === event && each.change === change);
+    const names = { change: text(`restore.event.${change}`), event: this.desk.names.of(event) };
+    const ask = (/** @type {'apply' | 'discard'} */ decision) => () => this.confirm({
+      question: text(`restore.event.ask.${decision}`, names),
+      button: text(`restore.${decision}`),
+      action: () => this.decide(decision, { event, changes: [change] }),
+    });
+    return html`<li class="line"><div class="grow">
+        <p><strong>${names.change}</strong> · ${names.event}</p>
+        ${restored && later ? html`<p class="hint">${describe(change, restored)} → ${describe(change, later)}</p>` : nothing}
+        ${conflict ? html`<p class="notice warn" lang="en">${conflict.reason}</p>` : nothing}</div>
+      ${this.owner ? html`<button class="plain apply" ?disabled=${this.busy} @click=${ask('apply')}>${text('restore.apply')}</button>
+        <button class="plain discard" ?disabled=${this.busy} @click=${ask('discard')}>${text('restore.discard')}</button>` : nothing}</li>`;
   }
 
   renderConfirmation() {

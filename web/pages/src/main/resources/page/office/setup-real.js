@@ -7,7 +7,7 @@ import { text } from './setup-words.js';
 
 /** From the trial to the real sale: one button, then the new key. */
 export class SetupReal extends OfficePart {
-  static properties = { now: { type: Boolean }, state: { state: true }, key: { state: true } };
+  static properties = { now: { type: Boolean }, state: { state: true }, key: { state: true }, unprotected: { state: true } };
 
   static styles = [office, css`
     section { max-width: 720px; margin: 0 auto; }
@@ -22,6 +22,8 @@ export class SetupReal extends OfficePart {
     /** @type {{real: boolean, moving: boolean} | null} */
     this.state = null;
     this.key = '';
+    /** Whether the server knows of no backup of either kind. */
+    this.unprotected = false;
     this.wish = new WishOnce();
   }
 
@@ -31,6 +33,8 @@ export class SetupReal extends OfficePart {
     // A link alone must not end a trial that has anything in it.
     if (this.now && this.state?.real === false && (await this.desk.get('/v1/events?limit=1')).items.length === 0) {
       this.start();
+    } else if (this.state?.real === false) {
+      await this.latest(() => this.desk.get('/v1/cluster/backup'), (/** @type {{folder?: string, lastFull?: string}} */ { folder, lastFull }) => (this.unprotected = !folder && !lastFull));
     }
   }
 
@@ -60,6 +64,7 @@ export class SetupReal extends OfficePart {
       <ul id="stays"><li>${text('realEnds')}</li><li>${text('realOpenings')}</li><li>${text('realTills')}</li>
         <li>${text('realKeys')}</li><li>${text('realCards')}</li><li>${text('realDeleted')}</li></ul>
       ${moving ? html`<p class="notice warn">${text('realMoving')}</p>` : nothing}
+      ${this.unprotected ? html`<p class="notice warn" id="no-backup">${text('realNoBackup')}</p>` : nothing}
       <div><button class="go" id="start-real" ?disabled=${this.busy} @click=${this.start}>${this.busy ? text('moment') : text('startReal')}</button></div>`;
   }
 

@@ -10,6 +10,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
@@ -315,11 +316,9 @@ class EndedKeysInBrowserTest {
       lost.awaitPersonalData();
       lost.backUpTo(backup);
     }
-    var _ =
-        ClusterRestore.restore(
-            new FullBackup(backup), SealingKeys.NONE, copy, false, server.time());
+    var _ = ClusterRestore.restore(new FullBackup(backup), SealingKeys.NONE, copy, server.time());
 
-    try (TestServer restored = server.joinedBy(TestServer.config(copy))) {
+    try (TestServer restored = TestBackups.promote(server.joinedBy(TestServer.config(copy)))) {
       Until.holds(
           "the settings are applied",
           () -> restored.get("/e/gala").body().contains("payment-down"));

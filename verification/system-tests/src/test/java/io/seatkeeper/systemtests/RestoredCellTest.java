@@ -82,6 +82,27 @@ class RestoredCellTest {
   }
 
   @Test
+  void shouldAttachACellThatLacksEventsOnlyIfTheLossIsAccepted() throws Exception {
+    open(cells.eu, "kept", "america");
+    Path backup = cells.backUp(cells.us, "backup");
+    open(cells.eu, "west", "america");
+    cells.eu.moveToCell("early", "us");
+    cells.us.close();
+    cells.us = cells.restore(backup, "us2", "america", "us");
+
+    assertThatThrownBy(() -> TwoCells.attach(cells.us))
+        .hasMessageContainingAll("The events of early, west came", "--accept-loss");
+
+    cells.us.admin(
+        setup -> {
+          setup.attachCell(true);
+          return true;
+        });
+    cells.awaitConnected();
+    assertThat(column(cells.eu.get("/v1/events"), "key")).containsExactly("kept");
+  }
+
+  @Test
   void shouldTakeBackLaterHomesAndChartsIntoARestoredPrimaryCell() throws Exception {
     cells.eu.backUpTo(folder.resolve("backup"));
     succeeded(cells.eu.post("/v1/charts/later", TestVenue.DRAWING));
@@ -305,7 +326,6 @@ class RestoredCellTest {
         RestorePoint.find(backupOf(node), wallMillis),
         SavedKeys.of(node),
         folder.resolve("from-" + backupOf(node).getFileName()),
-        true,
         node.time());
   }
 }

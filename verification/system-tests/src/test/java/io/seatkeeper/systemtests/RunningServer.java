@@ -107,8 +107,7 @@ final class RunningServer implements AutoCloseable {
     stop();
     SealingKeys saved = SealingKeys.read(dataDirectory.resolve(SealingKeys.FILE));
     DurableFiles.deleteTree(dataDirectory);
-    var _ =
-        ClusterRestore.restore(RestorePoint.find(backups, point), saved, dataDirectory, true, time);
+    var _ = ClusterRestore.restore(RestorePoint.find(backups, point), saved, dataDirectory, time);
     startAgain();
   }
 

@@ -11,10 +11,12 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.replication.tls.TlsFiles;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore.OnLoss;
 import io.seatkeeper.server.api.admin.restore.LaterErasures;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMove.Phase;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -122,7 +124,7 @@ final class TwoCells implements AutoCloseable {
         .withMail(smtp.settings("https://tickets.example"));
   }
 
-  /** Starts a restored copy of a cell, at a new address. */
+  /** Starts and promotes a restored copy of a cell, at a new address. */
   TestServer restore(Path backup, String name, String region, String cell) throws IOException {
     return restore(backup, name, region, cell, new LaterErasures());
   }
@@ -136,13 +138,13 @@ final class TwoCells implements AutoCloseable {
               new FullBackup(backup),
               SealingKeys.NONE,
               config.node().dataDirectory(),
-              false,
               time,
-              erasures);
+              erasures,
+              OnLoss.FAIL);
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
-    return eu.joinedBy(config);
+    return TestBackups.promote(eu.joinedBy(config));
   }
 
   Path backUp(TestServer node, String name) {

@@ -44,7 +44,8 @@ public final class RestoredLogs implements AutoCloseable {
     try {
       for (String log : directory.logs()) {
         RaftGroupDirectory files = directory.group(log);
-        if (log.equals(NodeIdentity.PEOPLE) && DurableFiles.isMissingOrEmpty(files.snapshots())) {
+        // A backup may predate personal data, and a surviving disk may lack a shard.
+        if (!log.equals(DataDirectory.MAIN) && DurableFiles.isMissingOrEmpty(files.snapshots())) {
           continue;
         }
         SnapshotId snapshot = SnapshotStore.listIn(files.snapshots()).getLast();

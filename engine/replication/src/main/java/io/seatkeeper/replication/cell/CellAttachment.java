@@ -8,6 +8,7 @@ import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +21,13 @@ public final class CellAttachment {
   private final CellRegistry registry;
   private final ShardRouter router;
   private volatile @Nullable Steps steps;
-  private volatile HomeUpdate homes = _ -> {};
+  private volatile @Nullable HomeUpdate homes;
 
   /** Learns of the moves that followed the restore point. */
-  @FunctionalInterface
   public interface HomeUpdate {
+    /** The placement groups that other cells expect in this one, which does not have them. */
+    List<String> findMissingGroups() throws InterruptedException;
+
     void learnFrom(Cell other) throws InterruptedException;
   }
 
@@ -46,7 +49,11 @@ public final class CellAttachment {
     this.router = router;
     service.registerBlocking(
         PeerMethod.ATTACH_CELL,
-        _ -> ScopedValue.where(CellChannels.ATTACHING, true).call(this::attach));
+        request -> {
+          PeerReader options = new PeerReader(request);
+          boolean acceptLoss = options.hasMore() && options.bool();
+          return ScopedValue.where(CellChannels.ATTACHING, true).call(() -> attach(acceptLoss));
+        });
     service.registerBlocking(PeerMethod.INTRODUCE_CELL, request -> accept(new PeerReader(request)));
   }
 
@@ -58,19 +65,30 @@ public final class CellAttachment {
     homes = update;
   }
 
-  private byte[] attach() throws InterruptedException {
+  private byte[] attach(boolean acceptLoss) throws InterruptedException {
     Steps data = steps;
+    HomeUpdate update = homes;
     CellDirectory directory = router.cells();
-    if (data == null || directory.isEmpty()) {
+    if (data == null || update == null || directory.isEmpty()) {
       throw new PeerRefusedException("The node is starting, or its cluster has no cells.");
     }
     data.requirePromoted();
     Cell own = registry.describeOwnCell();
+    List<Cell> introduced = new ArrayList<>();
     for (Cell other :
         directory.isPrimary() ? directory.without(own).active() : List.of(directory.primary())) {
       Cell current = introduce(own, other);
       registry.replace(current);
-      homes.learnFrom(current);
+      introduced.add(current);
+    }
+    List<String> missing = acceptLoss ? List.of() : update.findMissingGroups();
+    if (!missing.isEmpty()) {
+      throw new PeerRefusedException(
+          "The events of %s came into this cell after its restore point, and would be lost. Restore a later backup, or add --accept-loss."
+              .formatted(String.join(", ", missing)));
+    }
+    for (Cell current : introduced) {
+      update.learnFrom(current);
       if (directory.isPrimary()) {
         data.recoverFrom(current);
       }

@@ -234,8 +234,14 @@ public final class ClusterSetup implements AutoCloseable {
 
   /** Makes this restored cell take its predecessor's place among the cells. */
   public void attachCell() {
+    attachCell(false);
+  }
+
+  /** The same, optionally although it lacks events that the other cells expect in it. */
+  public void attachCell(boolean acceptLoss) {
+    byte[] request = new PeerWriter().bool(acceptLoss).toBytes();
     OperatorCommandRouter.awaitResponse(
-        peers.call(catalogueLeader(), PeerMethod.ATTACH_CELL, new byte[0], MOVE_MILLIS));
+        peers.call(catalogueLeader(), PeerMethod.ATTACH_CELL, request, MOVE_MILLIS));
   }
 
   /**

@@ -167,11 +167,31 @@ public final class QuorumLossRecovery implements AutoCloseable {
     return survivors.getFirst().identity();
   }
 
+  /** The directory in which the new cluster begins. */
+  public Path dataDirectory() {
+    return dataDirectory;
+  }
+
+  /** The surviving directory whose catalogue the new cluster continues. */
+  public Path catalogueSource() {
+    return copies.getOrDefault(DataDirectory.MAIN, List.of()).stream()
+        .filter(Copy::chosen)
+        .map(Copy::directory)
+        .findFirst()
+        .orElseThrow(
+            () -> new StorageException("No directory has the catalogue. Restore a backup."));
+  }
+
   /**
    * Initialises the data directory as the first node of a new cluster, with a new incarnation. Its
    * previous contents are set aside.
    */
   public NodeIdentity bootstrapCluster() {
+    return bootstrapCluster(_ -> {});
+  }
+
+  /** The same with a last step, without which the directory stays as it was. */
+  public NodeIdentity bootstrapCluster(DataDirectory.Populator finish) {
     NodeIdentity next = NodeIdentity.recovered(lostIdentity());
     DataDirectory.Populator filling =
         directory -> {
@@ -186,6 +206,7 @@ public final class QuorumLossRecovery implements AutoCloseable {
               }
             }
           }
+          finish.fill(directory);
         };
     if (own == null) {
       DataDirectory.initialise(dataDirectory, next, filling);

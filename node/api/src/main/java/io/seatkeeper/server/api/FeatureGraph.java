@@ -319,7 +319,11 @@ final class FeatureGraph {
             orders.paymentOrders(),
             orders.paymentProcessor(),
             mails.notifications(),
-            mails.abandonedMails()));
+            mails.abandonedMails(),
+            resale.discardedTransfers(),
+            details.eventDetails(),
+            details.cancellations(),
+            events.deletedDocuments()));
     StaffFeature staff =
         register(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
     signingKeys = register(new SigningKeysFeature(context, keys, cells.replicator()));

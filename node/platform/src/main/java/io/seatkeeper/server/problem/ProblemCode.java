@@ -127,6 +127,7 @@ public enum ProblemCode {
   UNAVAILABLE(503, "The node is unavailable."),
   MEMORY_LOW(503, "The node has too little memory for new events and imports."),
   QUARANTINED(503, "The cluster was restored and has not been promoted yet."),
+  EVENT_CHANGE_PENDING(409, "A change of the event from after a restore point awaits a decision."),
   NOT_CAUGHT_UP(503, "The node has not caught up with what the caller has seen."),
   CELL_UNAVAILABLE(503, "A cell that the request needs cannot be reached."),
   NOT_ACROSS_CELLS(409, "The operation is not supported across cells."),

@@ -15,6 +15,7 @@ import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.storage.ScratchFolder;
 import io.seatkeeper.replication.storage.StorageException;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore.OnLoss;
 import io.seatkeeper.server.api.admin.restore.LaterErasures;
 import io.seatkeeper.server.api.admin.restore.OtherBackups;
 import io.seatkeeper.server.keys.SealingKeys;
@@ -69,8 +70,9 @@ final class BackupInput {
   @Option(
       names = "--accept-loss",
       description =
-          "If a log is damaged in every node's backup, or its end is not signed: uses it up to"
-              + " there, instead of failing.")
+          "Continues although something is lost, such as the end of a damaged or unsigned log, or"
+              + " the live sales after a restore point in test mode. Run without it first, to see"
+              + " what.")
   private boolean acceptLoss;
 
   @FunctionalInterface
@@ -134,6 +136,10 @@ final class BackupInput {
     } catch (IOException e) {
       throw new CommandException(ExitCode.USAGE, "--sealing-keys cannot be read: " + e);
     }
+  }
+
+  OnLoss onLoss() {
+    return acceptLoss ? OnLoss.ACCEPT : OnLoss.FAIL;
   }
 
   boolean checksSignatures() {

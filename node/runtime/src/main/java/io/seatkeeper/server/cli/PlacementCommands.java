@@ -81,6 +81,11 @@ final class PlacementCommands {
     private boolean attach;
 
     @Option(
+        names = "--accept-loss",
+        description = "With --attach: gives up the cell's events that its backup lacked.")
+    private boolean acceptLoss;
+
+    @Option(
         names = "--retire",
         paramLabel = "CELL",
         description = "Moves a cell's events to others in its region, and shows the progress.")
@@ -99,7 +104,7 @@ final class PlacementCommands {
       return runOnCluster(
           setup -> {
             if (attach) {
-              setup.attachCell();
+              setup.attachCell(acceptLoss);
               System.out.println("The cell is attached.");
             } else if (retired != null) {
               System.out.println(setup.retireCell(retired, !cancel));

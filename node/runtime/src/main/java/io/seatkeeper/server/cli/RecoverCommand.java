@@ -3,7 +3,7 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.state.LogReplay.Extent;
-import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,19 +23,20 @@ import picocli.CommandLine.Option;
     description = {
       "Bootstraps a new cluster from the surviving disks of one that has permanently lost a"
           + " majority of them.",
-      "Takes the most complete copy of each log. Without --accept-lost-sales it only reports what"
+      "Takes the most complete copy of each log. Without --accept-loss it only reports what"
           + " it found, and changes nothing.",
-      "All nodes of the old cluster must be stopped. This node's old files are set aside."
+      "All nodes of the old cluster must be stopped. This node's old files are set aside.",
+      "The new cluster is quarantined until 'admin promote', and starts a new receipt series."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:founded",
-      "1:nothing was changed: --accept-lost-sales is missing, or a node of the cluster is running",
+      "1:nothing was changed: --accept-loss is missing, or a node of the cluster is running",
       "2:invalid usage",
       "3:a directory is unusable; the message says why"
     })
 final class RecoverCommand extends AdminCommand.Subcommand {
-  private static final String ACCEPT = "--accept-lost-sales";
+  private static final String ACCEPT = "--accept-loss";
 
   @Option(
       names = "--from",
@@ -45,7 +46,7 @@ final class RecoverCommand extends AdminCommand.Subcommand {
   private List<Path> others = new ArrayList<>();
 
   @Option(
-      names = ACCEPT,
+      names = {ACCEPT, "--accept-lost-sales"},
       description =
           "Bootstraps the cluster, giving up the sales that exist only on the lost disks.")
   private boolean accepted;
@@ -64,12 +65,17 @@ final class RecoverCommand extends AdminCommand.Subcommand {
         });
   }
 
-  private static int bootstrap(ClusterSetup setup, QuorumLossRecovery recovery) {
-    NodeIdentity identity = recovery.bootstrapCluster();
-    System.out.println("Founded cluster " + identity.cluster() + " from it.");
+  private static int bootstrap(ClusterSetup setup, QuorumLossRecovery recovery) throws IOException {
+    ClusterRestore.Report report = ClusterRestore.recover(recovery, RestoreCommand.TIME);
+    RestoreCommand.printFindings(report);
+    System.out.println("Founded cluster " + report.cluster() + " from it.");
     System.out.println("Start its first node: seatkeeper serve --config FILE");
     System.out.println("Then empty the other nodes' directories, and join them.");
     System.out.println("Old files of this node are in " + setup.dataDirectory() + "/set-aside.");
+    System.out.println(
+        "The cluster is quarantined. Find the lost sales with 'admin later-sales --stripe', and"
+            + " revoke again any key that was revoked on the lost disks.");
+    RestoreCommand.printLastSteps(report);
     return ExitCode.OK;
   }
 

@@ -24,8 +24,14 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     description = {
       "Initialises an empty data directory from a backup, as the first node of a new cluster.",
-      "Seats sold after the restore point stay off sale until 'admin reconcile'. Rejects an"
-          + " incomplete or damaged backup."
+      "The cluster is quarantined: it sells and sends nothing until 'admin promote'. Later sales"
+          + " and changes of events await 'admin reconcile'."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:restored",
+      "2:invalid usage",
+      "3:not restored: the backup is unusable, or something would be lost without --accept-loss"
     })
 final class RestoreCommand extends AdminCommand.Subcommand {
   static final TimeSource TIME = TimeSource.SYSTEM;
@@ -41,12 +47,8 @@ final class RestoreCommand extends AdminCommand.Subcommand {
   @Option(names = "--until", paramLabel = "TIME", description = UNTIL)
   private @Nullable String until;
 
-  @Option(
-      names = "--quarantine",
-      description =
-          "Recommended. The cluster is read-only, and sends no email, webhook, payment request or"
-              + " certificate order, until 'admin promote'.")
-  private boolean quarantine;
+  @Option(names = "--quarantine", description = "Has no effect: every restore ends in quarantine.")
+  boolean quarantine;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -67,10 +69,19 @@ final class RestoreCommand extends AdminCommand.Subcommand {
           BackupInput.printCoverage(condition, System.out);
           LaterErasures erasures =
               backup.readErasures(configuration().backup(), condition, scratch);
-          printReport(
-              ClusterRestore.restore(
-                  source, backup.sealingKeys(), data, quarantine, TIME, erasures));
-          return ExitCode.OK;
+          try {
+            printReport(
+                ClusterRestore.restore(
+                    source, backup.sealingKeys(), data, TIME, erasures, backup.onLoss()));
+            return ExitCode.OK;
+          } catch (ClusterRestore.LossException e) {
+            throw new CommandException(
+                ExitCode.BROKEN,
+                "Nothing was restored, because of these losses:\n"
+                    + e.getMessage()
+                    + "\nUse another time or backup, or add --accept-loss.",
+                e);
+          }
         });
   }
 
@@ -82,8 +93,13 @@ final class RestoreCommand extends AdminCommand.Subcommand {
     return data;
   }
 
-  private void printReport(ClusterRestore.Report report) {
+  static void printFindings(ClusterRestore.Report report) {
     report.notices().forEach(System.out::println);
+    report.losses().forEach(loss -> System.out.println("Loss: " + loss));
+  }
+
+  private static void printReport(ClusterRestore.Report report) {
+    printFindings(report);
     System.out.println(
         "The backup has no data after "
             + BackupInput.formatTime(report.restore().backupEndMillis())
@@ -101,14 +117,17 @@ final class RestoreCommand extends AdminCommand.Subcommand {
               + ". Their seats stay off sale. Apply them: seatkeeper admin reconcile --config FILE"
               + " --apply");
     }
-    if (quarantine) {
-      System.out.println("End the quarantine: seatkeeper admin promote --config FILE");
-    } else {
-      System.err.println(
-          "seatkeeper: warning: once started, this cluster sells, emails buyers, sends webhooks and"
-              + " calls the payment provider. To review it first, restore with --quarantine. To"
-              + " test a backup, use 'admin drill'.");
+    if (report.laterEventChanges() > 0) {
+      System.out.println(
+          "Later dates, venues, cancellations and deletions of events: "
+              + report.laterEventChanges()
+              + ". Review them: seatkeeper admin reconcile --config FILE");
     }
+    printLastSteps(report);
+  }
+
+  static void printLastSteps(ClusterRestore.Report report) {
+    System.out.println("End the quarantine: seatkeeper admin promote --config FILE");
     if (!report.cells().others().isEmpty()) {
       System.out.println(
           "Only the cell "
@@ -129,11 +148,14 @@ final class RestoreCommand extends AdminCommand.Subcommand {
       exitCodeListHeading = "%nExit codes:%n",
       exitCodeList = {
         "0:the backup restores",
-        "1:it restores, but is older than --max-age-hours or has errors",
+        "1:it restores, but is older than --max-age-hours, or has damage or losses",
         "2:invalid usage",
         "3:it does not restore"
       })
   static final class Drill implements Callable<Integer> {
+    /** A day, and time for the next backup to finish. */
+    private static final int DAILY_BACKUP_HOURS = 26;
+
     @Mixin private BackupInput backup = new BackupInput();
     @Mixin private BackupInput.ScratchOption scratchParent = new BackupInput.ScratchOption();
 
@@ -143,14 +165,12 @@ final class RestoreCommand extends AdminCommand.Subcommand {
     @Option(
         names = "--max-age-hours",
         paramLabel = "HOURS",
-        description = "Fails if the backup ends longer ago than this.")
-    private @Nullable Integer maxAgeHours;
+        description = "Fails if the backup ends longer ago than this (default: ${DEFAULT-VALUE}).")
+    private int maxAgeHours = DAILY_BACKUP_HOURS;
 
     @Override
     public Integer call() throws InterruptedException {
-      if (maxAgeHours != null) {
-        NumberBounds.check("--max-age-hours", maxAgeHours, 1, 1_000_000);
-      }
+      NumberBounds.check("--max-age-hours", maxAgeHours, 1, 1_000_000);
       return backup.open(
           BackupInput.parseTime(until),
           backup.notContinuousError(ExitCode.USAGE, "--until"),
@@ -161,7 +181,12 @@ final class RestoreCommand extends AdminCommand.Subcommand {
             return evaluateRestore(
                 condition,
                 ClusterRestore.restore(
-                    source, backup.sealingKeys(), scratch.resolve("data"), true, TIME));
+                    source,
+                    backup.sealingKeys(),
+                    scratch.resolve("data"),
+                    TIME,
+                    new LaterErasures(),
+                    ClusterRestore.OnLoss.ACCEPT));
           });
     }
 
@@ -173,19 +198,19 @@ final class RestoreCommand extends AdminCommand.Subcommand {
       System.out.println(
           "Events: %d. Orders: %d. Later sales: %d."
               .formatted(report.events(), report.orders(), report.laterSales()));
-      report.notices().forEach(System.out::println);
+      printFindings(report);
       if (!report.complete()) {
         throw new CommandException(
-            ExitCode.NOT_VERIFIED, "The backup restores, but not without errors.");
+            ExitCode.NOT_VERIFIED, "The backup restores, but not without loss.");
       }
       if (!condition.damage().isEmpty()) {
         throw new CommandException(
             ExitCode.NOT_VERIFIED, "The backup restores, but has damaged files.");
       }
-      if (maxAgeHours != null && TIME.millis() - end > Duration.ofHours(maxAgeHours).toMillis()) {
+      if (TIME.millis() - end > Duration.ofHours(maxAgeHours).toMillis()) {
         throw new CommandException(
             ExitCode.NOT_VERIFIED,
-            "The backup ends at %s, more than %d hours ago."
+            "The backup ends at %s, more than %d hours ago. To test an old backup, raise --max-age-hours."
                 .formatted(BackupInput.formatTime(end), maxAgeHours));
       }
       System.out.println(

@@ -2,17 +2,22 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.api.admin.reconciliation.EventChange;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.EventChangeConflict;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingEventChange;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingSale;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingSalePage;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.json.Json;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +38,13 @@ final class RestoredClusterCommands {
       mixinStandardHelpOptions = true,
       sortOptions = false,
       description = {
-        "Lists, applies or discards the orders and bookings that changed after the restore point.",
-        "Safe to repeat. Moves no money."
+        "Lists, applies or discards the orders, bookings and events that changed after the restore"
+            + " point.",
+        "Safe to repeat. Only an event's cancellation moves money."
       },
       exitCodeListHeading = "%nExit codes:%n",
       exitCodeList = {
-        "0:listed, or all chosen sales were decided",
+        "0:listed, or all chosen items were decided",
         "1:some are in conflict, or the node does not respond",
         "2:invalid usage"
       })
@@ -63,23 +69,36 @@ final class RestoredClusterCommands {
         description = "Decides only this one; can be repeated.")
     private @Nullable List<String> orders;
 
+    @Option(
+        names = "--change",
+        paramLabel = "CHANGE",
+        description =
+            "Decides only this change of events: date, venue, cancellation or deletion; can be"
+                + " repeated.")
+    private @Nullable List<String> changes;
+
     @Override
     public Integer call() throws InterruptedException {
       if (apply && discard) {
         throw new CommandException(ExitCode.USAGE, "--apply and --discard cannot be combined.");
       }
-      if (!apply && !discard && (event != null || orders != null)) {
+      if (!apply && !discard && isFiltered()) {
         throw new CommandException(
-            ExitCode.USAGE, "--event and --order require --apply or --discard.");
+            ExitCode.USAGE, "--event, --order and --change require --apply or --discard.");
       }
       LocalNodeClient node = LocalNodeClient.forDataDirectory(nodeConfig().dataDirectory());
       return apply || discard ? applyOrDiscard(node) : listPendingSales(node);
     }
 
+    private boolean isFiltered() {
+      return event != null || orders != null || changes != null;
+    }
+
     private int applyOrDiscard(LocalNodeClient node) throws InterruptedException {
       String request =
           Json.type(ReconciliationRequest.class)
-              .toJson(new ReconciliationRequest(apply ? "apply" : "discard", event, orders));
+              .toJson(
+                  new ReconciliationRequest(apply ? "apply" : "discard", event, orders, changes));
       ReconciliationResult result =
           Json.type(ReconciliationResult.class)
               .fromJson(node.send("POST", ROUTE + "/reconciliations", request, TIMEOUT));
@@ -87,19 +106,23 @@ final class RestoredClusterCommands {
         System.out.println(
             conflict.event() + " " + printable(conflict.order() + ": " + conflict.reason()));
       }
+      List<EventChangeConflict> eventConflicts =
+          Objects.requireNonNullElse(result.eventConflicts(), List.of());
+      for (EventChangeConflict conflict : eventConflicts) {
+        System.out.println(conflict.event() + " " + conflict.change() + ": " + conflict.reason());
+      }
+      boolean allDecided = result.conflicts().isEmpty() && eventConflicts.isEmpty();
       System.out.println(
           "%s: %d. Pending: %d."
               .formatted(apply ? "Applied" : "Discarded", result.decided(), result.pending()));
-      if (result.decided() == 0
-          && result.conflicts().isEmpty()
-          && (event != null || orders != null)) {
-        System.out.println("No pending sale matches.");
+      if (result.decided() == 0 && allDecided && isFiltered()) {
+        System.out.println("Nothing pending matches.");
       }
-      return result.conflicts().isEmpty() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
+      return allDecided ? ExitCode.OK : ExitCode.NOT_VERIFIED;
     }
 
     private static int listPendingSales(LocalNodeClient node) throws InterruptedException {
-      String row = "%-24s %-20s %-10s %s%n";
+      String row = "%-24s %-20s %-12s %s%n";
       System.out.printf(Locale.ROOT, row, "EVENT", "ORDER", "CHANGE", "SEATS");
       String after = "";
       while (after != null) {
@@ -107,6 +130,11 @@ final class RestoredClusterCommands {
         PendingSalePage page =
             Json.type(PendingSalePage.class)
                 .fromJson(node.send("GET", ROUTE + "/later-sales?limit=1000" + query, null));
+        for (PendingEventChange change :
+            Objects.requireNonNullElse(page.eventChanges(), List.<PendingEventChange>of())) {
+          System.out.printf(
+              Locale.ROOT, row, change.event(), "-", change.change(), printable(describe(change)));
+        }
         for (PendingSale sale : page.items()) {
           String seats =
               Stream.concat(
@@ -124,6 +152,13 @@ final class RestoredClusterCommands {
         after = page.next();
       }
       return ExitCode.OK;
+    }
+
+    private static String describe(PendingEventChange change) {
+      Show later = change.later();
+      return later == null
+          ? ""
+          : EventChange.valueOf(change.change().toUpperCase(Locale.ROOT)).describe(later);
     }
 
     /** Shops choose references, and a terminal would obey their control characters. */
@@ -151,7 +186,7 @@ final class RestoredClusterCommands {
       System.out.println("The cluster is promoted: it sells, and contacts outside services.");
       if (status.pending() > 0) {
         System.out.println(
-            "Later sales still pending: %d. Their seats stay off sale until 'admin reconcile'."
+            "Later sales and changes of events still pending: %d. Their seats and events stay off sale until 'admin reconcile'."
                 .formatted(status.pending()));
       }
       return ExitCode.OK;

@@ -46,10 +46,11 @@ final class LogBootstrap {
     boolean alone =
         node.router().cells().others().isEmpty()
             && node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true);
+    boolean switches = alone && backUpIfOutdated(config, node);
     for (int ordinal = 0; ordinal < shards.size(); ordinal++) {
       Shard shard = shards.get(ordinal);
       if (shard.status().leader()) {
-        if (alone) {
+        if (switches) {
           switchBehaviour(shard);
         }
         if (ordinal > 0 && primary) {
@@ -71,6 +72,22 @@ final class LogBootstrap {
       }
     }
     return fresh;
+  }
+
+  /** Returns false if a switch would leave no way back to the previous build. */
+  private static boolean backUpIfOutdated(ServerConfig config, Node node) throws IOException {
+    // The catalogue is switched first, so a start that was interrupted after that has its backup.
+    int newest = NodeBuildInfo.current().behaviour();
+    if (node.shard()
+        .read(view -> view.behaviourVersion() >= newest || view.workspaces().isEmpty())) {
+      return true;
+    }
+    try {
+      return new UpgradeBackup(config.node().dataDirectory(), config.node().time()).tryWrite(node);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new NodeStartException("The start was interrupted.", e);
+    }
   }
 
   /** A single node has no peers on older builds, so it can use its newest behaviour. */

@@ -70,6 +70,7 @@ public final class SeatkeeperServer implements AutoCloseable {
   private final MetricRegistry metricRegistry;
   private final ScheduledTask keyRefresh;
   private final ScheduledTask textRefresh;
+  private final ScheduledTask upgradeBackupExpiry;
   private final Path dataDirectory;
   private final PlacementGroupMover mover;
   private final ScheduledTask balancer;
@@ -156,6 +157,7 @@ public final class SeatkeeperServer implements AutoCloseable {
         PeriodicTask.every(scheduler, KEY_REFRESH_MILLIS, "key-upkeep", keys::refresh);
     this.textRefresh =
         PeriodicTask.every(scheduler, TEXT_REFRESH_MILLIS, "text-upkeep", http::refreshTexts);
+    this.upgradeBackupExpiry = new UpgradeBackup(dataDirectory, time).startExpiry(scheduler);
     mover.start(scheduler);
     this.balancer =
         new GroupBalancer(node, mover, () -> context.isCalmFor(Duration.ofMinutes(1))).start();
@@ -402,6 +404,7 @@ public final class SeatkeeperServer implements AutoCloseable {
     idempotencySizingTask.close();
     keyRefresh.close();
     textRefresh.close();
+    upgradeBackupExpiry.close();
     balancer.close();
     cellBalancer.close();
     mover.close();

@@ -1,15 +1,19 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.backup.BackupEncryption;
 import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 
-/** Makes a full backup, as {@code admin backup} does of a standalone node. */
+/** What {@code admin backup} does to a standalone node, and {@code admin promote} to any. */
 public final class TestBackups {
   private TestBackups() {}
 
@@ -26,5 +30,15 @@ public final class TestBackups {
             Map.of()),
         new FullBackupWriter(target, encryption),
         SavedKeys.of(node).backupKeys());
+  }
+
+  /** Ends a quarantine without a key, because a restore may leave none. Returns the node. */
+  public static TestServer promote(TestServer node) {
+    Restores.StoredRestore latest = Objects.requireNonNull(new Restores(node.shard()).latest());
+    Request promotion =
+        Request.unkeyed(latest.restore().asPromoted().storeCommand(latest.workspace()));
+    var token = node.shard().submit(promotion).join().token();
+    node.shard().await(token, Duration.ofSeconds(30)).join();
+    return node;
   }
 }

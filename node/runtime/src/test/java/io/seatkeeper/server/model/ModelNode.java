@@ -361,7 +361,7 @@ final class ModelNode implements AutoCloseable {
       Path data = backup.resolveSibling("from-" + backup.getFileName());
       var _ =
           ClusterRestore.restore(
-              RestorePoint.find(backup, wallMillis), SavedKeys.of(node), data, true, node.time());
+              RestorePoint.find(backup, wallMillis), SavedKeys.of(node), data, node.time());
       return node.joinedBy(config.apply(data), payments);
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException("the restore failed", e);

@@ -9,6 +9,7 @@ import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,6 +55,7 @@ final class Restoring {
     run.log.add("  to the step " + moment.step + ", " + (run.moments.size() - at) + " steps back");
     run.node.restore(point);
     run.node.enterAt(run.node.server());
+    Set<String> undecided = laterChanges(run, moment);
     goBack(run, moment);
     run.access.restoredTo(moment.settings.access);
     checkQuarantine(run);
@@ -64,6 +66,7 @@ final class Restoring {
       run.node.enterAt(cell);
       // Replays go to the last cell, and these routes answer for one.
       run.history.removeIf(sent -> sent.route().contains("/v1/restore/"));
+      run.node.workspaces.forEach(each -> undecided.removeAll(discardEventChanges(run, each)));
       if (early) {
         promote(run);
         run.node.workspaces.forEach(workspace -> checkPendingTickets(run, workspace));
@@ -79,6 +82,7 @@ final class Restoring {
       }
       promote(run);
     }
+    Fault.require("a later date or cancellation awaits a decision", undecided.isEmpty(), undecided);
     run.node.enterAt(null);
     run.node.attachCells();
     forgetCheckouts(run);
@@ -88,6 +92,40 @@ final class Restoring {
     Disturbances.expire(run);
     run.node.advance(Duration.ofMinutes(5));
     OrderChecks.receipts(run);
+  }
+
+  /** The changes of events since a moment that their buyers may know of. */
+  private static Set<String> laterChanges(Run run, Moment moment) {
+    Set<String> changes = new HashSet<>();
+    moment.settings.events.forEach(
+        (event, before) -> {
+          if (run.ledger.events.contains(event) && !event.starts.equals(before.starts())) {
+            changes.add(event.key + " date");
+          }
+          if (run.ledger.events.contains(event) && event.cancelled && !before.cancelled()) {
+            changes.add(event.key + " cancellation");
+          }
+        });
+    return changes;
+  }
+
+  /** Returns the changes that were pending. */
+  private static Set<String> discardEventChanges(Run run, Workspace workspace) {
+    JsonObject page = run.read(workspace.owner(), "/v1/restore/later-sales");
+    Set<String> pending = new HashSet<>();
+    for (JsonObject item : objects(page, "eventChanges")) {
+      String event = item.getString("event");
+      JsonObject sale = run.read(workspace.owner(), "/v1/events/" + event + "/sale");
+      Fault.require(
+          "an event with a pending change sells nothing", sale.getBoolean("stopped"), sale);
+      List<String> changes = List.of(item.getString("change"));
+      run.changeOnce(
+          workspace.owner(),
+          RECONCILE,
+          JsonObject.of("decision", "discard", "event", event, "changes", changes));
+      pending.add(event + " " + changes.getFirst());
+    }
+    return pending;
   }
 
   private static void promote(Run run) {

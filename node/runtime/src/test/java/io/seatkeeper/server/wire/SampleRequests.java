@@ -278,7 +278,7 @@ final class SampleRequests {
     change(
         "POST",
         "/v1/restore/reconciliations",
-        "{\"decision\":\"apply\",\"event\":\"show\",\"orders\":[\"K7Q2-9XFD\"]}");
+        "{\"decision\":\"apply\",\"event\":\"show\",\"orders\":[\"K7Q2-9XFD\"],\"changes\":[\"date\"]}");
     change("POST", "/v1/restore/promotion", "{}");
     add("DELETE", "/v1/hold-tokens/" + token, null);
     add("DELETE", "/v1/events/show/hold-tokens/" + token, null);

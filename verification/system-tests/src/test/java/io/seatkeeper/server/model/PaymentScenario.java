@@ -334,7 +334,7 @@ final class PaymentScenario {
     }
   }
 
-  /** A restore takes back the event's cancellation, which staff repeat, and changes the holds. */
+  /** A restore changes the holds. Staff may repeat a cancellation that it has applied already. */
   void onPromotion() {
     ledger.forgetUnpaid();
     for (Shopper shopper : shoppers) {

@@ -105,10 +105,8 @@ final class OpenedInstallation implements AutoCloseable {
               : new FullBackup(backup);
       assertThat(source.condition().damage()).isEmpty();
       assertThat(source.condition().losses()).isEmpty();
-      ClusterRestore.Report report =
-          ClusterRestore.restore(
-              source, SealingKeys.NONE, node.getValue().dataDirectory(), true, time);
-      assertThat(report.complete()).as("%s", report.notices()).isTrue();
+      var _ =
+          ClusterRestore.restore(source, SealingKeys.NONE, node.getValue().dataDirectory(), time);
     }
     start();
   }

@@ -104,6 +104,11 @@ public final class TicketRecipientStore {
           name);
     }
 
+    /** An invitation that cannot be accepted, because no ticket has the number 0. */
+    public Recipient withoutTicket() {
+      return new Recipient(mail, language, event, reference, id, ticket, 0, "", notified, 0, name);
+    }
+
     public Recipient withNotification(String kind, long email) {
       Map<String, Long> all = new TreeMap<>(notified);
       all.put(kind, email);

@@ -63,14 +63,16 @@ public final class BackupEndpoints {
 
   private ApiResponse readStatus(Exchange exchange) {
     ContinuousBackup backup = continuousBackup.get();
+    String lastFull = formatTime(node.backupWallMillis());
     return ApiResponse.json(
         200,
         backup == null
-            ? new BackupStatus(null, null, null)
+            ? new BackupStatus(null, null, null, lastFull)
             : new BackupStatus(
                 backup.folder().toString(),
                 formatTime(backup.copiedWallMillis()),
-                backup.lastError().isEmpty() ? null : backup.lastError()));
+                backup.lastError().isEmpty() ? null : backup.lastError(),
+                lastFull));
   }
 
   private static @Nullable String formatTime(long wallMillis) {

@@ -48,5 +48,9 @@ public final class BackupResponses {
                       + " yet.",
               format = "date-time")
           @Nullable String copiedUntil,
-      @ApiDoc("Why the last backup attempt failed.") @Nullable String fault) {}
+      @ApiDoc("Why the last backup attempt failed.") @Nullable String fault,
+      @ApiDoc(
+              value = "When the last full backup completed; absent if this node knows of none.",
+              format = "date-time")
+          @Nullable String lastFull) {}
 }

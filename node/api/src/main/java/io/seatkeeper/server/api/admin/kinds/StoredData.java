@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.kinds;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.api.admin.access.KeyEndpoints;
 import io.seatkeeper.server.api.admin.idempotency.IdempotencyCache;
+import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioConfigStore;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents;
 import io.seatkeeper.server.api.admin.setup.GoLiveEndpoint;
@@ -140,6 +141,7 @@ public final class StoredData {
               BuyerSecrets.KIND,
               IdempotencyCache.KIND,
               LaterSales.KIND,
+              LaterEventChanges.KIND,
               RestoreRecord.KIND,
               LaterSales.MOVED,
               MovedReceipts.SELLERS,

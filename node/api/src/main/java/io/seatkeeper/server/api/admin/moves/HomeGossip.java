@@ -8,6 +8,7 @@ import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.cell.CellAttachment;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.quarantine.RestoreRecord;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,8 +35,9 @@ import org.slf4j.LoggerFactory;
  * Tells every cell where moved groups are; the highest epoch wins. A restored cell has a new id, so
  * it is told everything again, and gives up the groups that left after its restore point.
  */
-final class HomeGossip implements CommandDispatcher.BeforeCommand {
+final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachment.HomeUpdate {
   static final String ASK = "ask-homes";
+  static final String ASK_EXPECTED = "ask-expected-groups";
 
   private static final Logger LOG = LoggerFactory.getLogger(HomeGossip.class);
   private static final int BATCH = 500;
@@ -44,6 +47,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand {
   private final MoveLog log;
   private final CellCall<Homes, Homes> tell;
   private final CellCall<Empty, Homes> ask;
+  private final CellCall<CellNumber, Homes> askExpected;
   private final Map<UUID, Set<Home>> told = new ConcurrentHashMap<>();
 
   /** By cell: the catalogue's position at which it knew every home. */
@@ -54,6 +58,9 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand {
 
   @Json
   record Homes(List<Home> all) {}
+
+  @Json
+  record CellNumber(int cell) {}
 
   HomeGossip(Cells cells, MoveLog log) {
     this.cells = cells;
@@ -67,19 +74,22 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand {
               log.requireVersion(VersionedFeature.CELL_MOVES.sinceVersion());
               return learn(homes);
             });
-    this.ask =
+    this.ask = cells.define(ASK, Empty.class, Homes.class, _ -> homes(home -> home.epoch > 1));
+    this.askExpected =
         cells.define(
-            ASK,
-            Empty.class,
+            ASK_EXPECTED,
+            CellNumber.class,
             Homes.class,
-            _ -> {
-              log.catchUp();
-              return new Homes(
-                  log.catalogue().read(ShardView::placements).stream()
-                      .filter(placed -> placed.epoch() > 1)
-                      .map(this::toHome)
-                      .toList());
-            });
+            asking -> homes(home -> home.cell == asking.cell));
+  }
+
+  private Homes homes(Predicate<Home> wanted) throws InterruptedException {
+    log.catchUp();
+    return new Homes(
+        log.catalogue().read(ShardView::placements).stream()
+            .map(this::toHome)
+            .filter(wanted)
+            .toList());
   }
 
   private Home toHome(ShardPlacementView placed) {
@@ -134,8 +144,13 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand {
     return null;
   }
 
-  /** Asks each cell until it has responded once. */
+  /** A missing group is left for the operator, who attaches the cell without it or not at all. */
   void askOthers() throws InterruptedException {
+    askOthers(home -> !isMissing(home));
+  }
+
+  /** Asks each cell until it has responded once. */
+  private void askOthers(Predicate<Home> wanted) throws InterruptedException {
     for (Map.Entry<Cell, Homes> response :
         ask.onReachable(
                 cells.directory().others().stream()
@@ -144,15 +159,39 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand {
                 new Empty())
             .entrySet()) {
       if (VersionedFeature.CELL_MOVES.isEnabledAt(log.version())) {
-        var _ = learn(response.getValue());
+        var _ = learn(new Homes(response.getValue().all.stream().filter(wanted).toList()));
       }
       asked.add(response.getKey().cluster());
     }
   }
 
-  void learnFrom(Cell other) throws InterruptedException {
+  @Override
+  public void learnFrom(Cell other) throws InterruptedException {
     asked.remove(other.cluster());
-    askOthers();
+    askOthers(_ -> true);
+  }
+
+  @Override
+  public List<String> findMissingGroups() throws InterruptedException {
+    return askExpected
+        .onReachable(cells.directory().others(), new CellNumber(cells.directory().self()))
+        .values()
+        .stream()
+        .flatMap(homes -> homes.all.stream())
+        .filter(this::isMissing)
+        .map(Home::group)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Whether a group that another cell expects here is neither here nor on its way. */
+  private boolean isMissing(Home home) {
+    ShardPlacementView placed = log.placement(home.group);
+    CellMove move = log.latest(home.group);
+    return home.cell == cells.directory().self()
+        && (placed == null || (Cell.ofPlacement(placed).isPresent() && placed.epoch() < home.epoch))
+        && (move == null || move.phase().isSettled());
   }
 
   /** Returns those that need not be told again. */

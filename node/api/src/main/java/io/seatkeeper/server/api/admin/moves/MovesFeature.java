@@ -46,7 +46,8 @@ public final class MovesFeature extends ApiFeature {
       context.dispatcher().addListener(documents);
       context.dispatcher().addListener(gossip);
       cells.registry().channels().allowWhileDetached(HomeGossip.ASK);
-      cells.registry().attachment().setHomeUpdate(gossip::learnFrom);
+      cells.registry().channels().allowWhileDetached(HomeGossip.ASK_EXPECTED);
+      cells.registry().attachment().setHomeUpdate(gossip);
       schedule(mover::start);
     }
   }

@@ -1,4 +1,6 @@
-/** Withholds, applies and discards the sales that were made after a restore point. */
+/**
+ * Withholds, applies and discards the sales and changes of events that followed a restore point.
+ */
 @NullMarked
 package io.seatkeeper.server.api.admin.reconciliation;
 

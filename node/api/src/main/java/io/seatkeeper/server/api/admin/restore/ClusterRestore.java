@@ -10,10 +10,12 @@ import io.seatkeeper.replication.backup.BackupContents;
 import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.backup.RestoredLogs;
+import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.quarantine.RestoreRecord;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -28,28 +30,46 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores a cluster so that it does not contradict what the outside world has seen since the
- * restore point (ADR 0057). Runs no node and opens no connection.
+ * Restores or recovers a cluster so that it does not contradict what the outside world has seen
+ * since the restore point (ADR 0057). The result is always quarantined (ADR 0084). Runs no node and
+ * opens no connection.
  */
 public final class ClusterRestore {
   /** Receipt numbers show a series as six hexadecimal digits. */
   private static final int SERIES = 0xFFFFFF;
 
-  private final BackupSource source;
+  /** Null for a full backup or a recovery, which know nothing after their restore point. */
+  private final @Nullable RestorePoint continuous;
+
   private final SealingKeys sealingKeys;
   private final Path dataDirectory;
-  private final boolean quarantined;
   private final TimeSource time;
   private final LaterErasures erasures;
+  private final OnLoss onLoss;
   private @Nullable Report report;
+
+  /** What a restore does if it cannot keep something that the backup has or once had. */
+  public enum OnLoss {
+    FAIL,
+    ACCEPT
+  }
+
+  /** The restore would lose something, and has left a data directory from which no node starts. */
+  public static final class LossException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    LossException(Collection<String> losses) {
+      super(String.join("\n", losses));
+    }
+  }
 
   /**
    * The result of a restore.
    *
    * @param laterSales the number of orders and bookings that await a decision
+   * @param laterEventChanges the number of changes of events that await a decision
    * @param notices sentences for the operator
-   * @param complete false if the later sales could not be read, the restored state is inconsistent,
-   *     or data was lost to damage
+   * @param losses a sentence for each loss that was accepted
    */
   public record Report(
       UUID cluster,
@@ -57,40 +77,48 @@ public final class ClusterRestore {
       int events,
       long orders,
       long laterSales,
+      long laterEventChanges,
       List<String> notices,
-      boolean complete,
-      CellDirectory cells) {}
+      List<String> losses,
+      CellDirectory cells) {
+    public boolean complete() {
+      return losses.isEmpty();
+    }
+  }
+
+  /**
+   * What is known of the time after the restore point.
+   *
+   * @param catalogue the latest that could be read
+   */
+  private record LaterHistory(ShardView catalogue, long knownUntilMillis) {}
 
   private ClusterRestore(
-      BackupSource source,
+      @Nullable RestorePoint continuous,
       SealingKeys sealingKeys,
       Path dataDirectory,
-      boolean quarantined,
       TimeSource time,
-      LaterErasures erasures) {
-    this.erasures = erasures;
+      LaterErasures erasures,
+      OnLoss onLoss) {
+    this.continuous = continuous;
     this.sealingKeys = sealingKeys;
     this.dataDirectory = dataDirectory;
-    this.source = source;
-    this.quarantined = quarantined;
     this.time = time;
+    this.erasures = erasures;
+    this.onLoss = onLoss;
   }
 
   /**
    * Makes the empty data directory the first node's of a new cluster.
    *
    * @param sealingKeys open the backup's secrets; without them, the report says what to enter again
-   * @param quarantined whether the cluster stays read-only and silent until it is promoted
    * @throws StorageException when the directory is not empty, or the backup is damaged
+   * @throws LossException when something would be lost
    */
   public static Report restore(
-      BackupSource source,
-      SealingKeys sealingKeys,
-      Path dataDirectory,
-      boolean quarantined,
-      TimeSource time)
+      BackupSource source, SealingKeys sealingKeys, Path dataDirectory, TimeSource time)
       throws IOException, InterruptedException {
-    return restore(source, sealingKeys, dataDirectory, quarantined, time, new LaterErasures());
+    return restore(source, sealingKeys, dataDirectory, time, new LaterErasures(), OnLoss.FAIL);
   }
 
   /** The same, and repeats the erasures that other backups record. */
@@ -98,13 +126,28 @@ public final class ClusterRestore {
       BackupSource source,
       SealingKeys sealingKeys,
       Path dataDirectory,
-      boolean quarantined,
       TimeSource time,
-      LaterErasures erasures)
+      LaterErasures erasures,
+      OnLoss onLoss)
       throws IOException, InterruptedException {
+    RestorePoint continuous = source instanceof RestorePoint point ? point : null;
     ClusterRestore restore =
-        new ClusterRestore(source, sealingKeys, dataDirectory, quarantined, time, erasures);
+        new ClusterRestore(continuous, sealingKeys, dataDirectory, time, erasures, onLoss);
     var _ = source.restore(dataDirectory, restore::finish);
+    return Objects.requireNonNull(restore.report);
+  }
+
+  /** Bootstraps a new cluster from surviving disks, as if they were a full backup. */
+  public static Report recover(QuorumLossRecovery recovery, TimeSource time) throws IOException {
+    ClusterRestore restore =
+        new ClusterRestore(
+            null,
+            SealingKeys.readIn(recovery.catalogueSource()),
+            recovery.dataDirectory(),
+            time,
+            new LaterErasures(),
+            OnLoss.ACCEPT);
+    var _ = recovery.bootstrapCluster(restore::finish);
     return Objects.requireNonNull(restore.report);
   }
 
@@ -128,51 +171,26 @@ public final class ClusterRestore {
       cluster.apply(log, new StartReceiptSeries(series));
     }
     erasures.repeat(cluster);
-    // Neither may stop a restore: damage after the restore point may be its very reason.
-    BackupContents end = null;
-    ShardView latestCatalogue = cluster.catalogue();
-    boolean complete = !(source instanceof RestorePoint) || source.condition().losses().isEmpty();
-    try {
-      end = source.contentsAtEnd();
-      if (end != null) {
-        latestCatalogue = end.catalogue();
-        new LaterMoves(cluster, latestCatalogue).carryOver();
-        reconcile(cluster, end, series);
-      }
-    } catch (LaterMoves.ArrivedLaterException e) {
-      throw e;
-    } catch (IOException | RuntimeException e) {
-      end = null;
-      complete = false;
-      cluster.notices.add(
-          "What followed the restore point could not be read. Later sales may be on sale again, and"
-              + " revoked keys valid: "
-              + e);
-    }
-    try {
-      logs.verify();
-    } catch (InvariantBrokenException e) {
-      complete = false;
-      cluster.notices.add("The restored state is inconsistent: " + e.getMessage());
-    }
-    for (String archive : logs.damagedArchives()) {
-      complete = false;
-      cluster.notices.add(
-          "The backup has no intact file of the archive %s. Copy it from another backup."
-              .formatted(archive));
-    }
-    long point =
-        source instanceof RestorePoint at ? at.wallMillis() : cluster.contents.wallMillis();
-    long known = end == null ? point : end.wallMillis();
+    LaterHistory later =
+        continuous == null
+            ? new LaterHistory(cluster.catalogue(), cluster.contents.wallMillis())
+            : carryOver(cluster, continuous, series);
+    verify(cluster, logs);
+    long known = later.knownUntilMillis;
+    long point = continuous == null ? known : continuous.wallMillis();
     RestoreRecord record =
-        new RestoreRecord(series, point, known, Math.max(known, time.millis()), quarantined);
+        new RestoreRecord(series, point, known, Math.max(known, time.millis()), true);
     List<WorkspaceView> workspaces = cluster.catalogue().workspaces();
+    Revocations revocations = new Revocations(cluster, later.catalogue);
+    revocations.endSessions(time.millis());
+    if (continuous != null && !workspaces.isEmpty()) {
+      revocations.revokeStaffAccess(point);
+    }
+    // This precedes the new keys, whose file would outlast a failure.
+    if (onLoss == OnLoss.FAIL && !cluster.losses.isEmpty()) {
+      throw new LossException(cluster.losses);
+    }
     if (!workspaces.isEmpty()) {
-      Revocations revocations = new Revocations(cluster, latestCatalogue);
-      revocations.endSessions(time.millis());
-      if (source instanceof RestorePoint) {
-        revocations.revokeStaffAccess(point);
-      }
       new RestoredKeys(cluster, sealingKeys, time).renew(dataDirectory, known);
       cluster.apply(
           DataDirectory.MAIN,
@@ -188,12 +206,51 @@ public final class ClusterRestore {
             .mapToLong(shard -> shard.orderCount() + shard.archiveTotals().orders())
             .sum(),
         workspaces.stream().flatMap(each -> sales.listPending(each.workspace())).count(),
+        LaterEventChanges.countIn(cluster.catalogue()),
         List.copyOf(cluster.notices),
-        complete,
+        List.copyOf(cluster.losses),
         CellDirectory.readFrom(cluster.catalogue()));
   }
 
-  private void reconcile(OfflineCluster cluster, BackupContents end, int series)
+  /**
+   * Carries over what followed the restore point. A failure is a loss that can be accepted, because
+   * damage after that point may be the very reason for the restore.
+   */
+  private LaterHistory carryOver(OfflineCluster cluster, RestorePoint point, int series)
+      throws IOException, InterruptedException {
+    cluster.losses.addAll(point.condition().losses());
+    ShardView catalogue = cluster.catalogue();
+    try {
+      BackupContents end = point.contentsAtEnd();
+      catalogue = end.catalogue();
+      new LaterMoves(cluster, catalogue).carryOver();
+      reconcile(cluster, point.wallMillis(), end, series);
+      return new LaterHistory(catalogue, end.wallMillis());
+    } catch (LaterMoves.ArrivedLaterException e) {
+      throw e;
+    } catch (IOException | RuntimeException e) {
+      cluster.losses.add(
+          "What followed the restore point could not be read. Later sales may be on sale again, and"
+              + " revoked keys valid: "
+              + e);
+      return new LaterHistory(catalogue, point.wallMillis());
+    }
+  }
+
+  private static void verify(OfflineCluster cluster, RestoredLogs logs) {
+    try {
+      logs.verify();
+    } catch (InvariantBrokenException e) {
+      cluster.losses.add("The restored state is inconsistent: " + e.getMessage());
+    }
+    for (String archive : logs.damagedArchives()) {
+      cluster.losses.add(
+          "The backup has no intact file of the archive %s. Copy it from another backup."
+              .formatted(archive));
+    }
+  }
+
+  private void reconcile(OfflineCluster cluster, long pointMillis, BackupContents end, int series)
       throws IOException {
     BackupEvents restored = new BackupEvents(cluster.contents);
     BackupEvents later = new BackupEvents(end);
@@ -201,7 +258,7 @@ public final class ClusterRestore {
     new Revocations(cluster, end.catalogue()).withdrawOrderLinks(restored, later);
     List<SaleDifference> differences = SaleDifference.between(restored, later);
     new Revocations(cluster, end.catalogue()).reapply(sealingKeys);
-    new LaterAnnouncements(cluster, end.catalogue()).addNotices(restored, later);
+    LaterAnnouncements announcements = new LaterAnnouncements(cluster, end.catalogue());
     LaterSalePlan.closeOpenOrders(cluster, restored, later);
     LaterEvents events = new LaterEvents(cluster, restored, later, end.catalogue());
     for (SaleDifference difference : differences) {
@@ -211,8 +268,12 @@ public final class ClusterRestore {
     }
     new LaterAttempts(cluster, later, events).carryOver(restored);
     new LaterFacts(cluster, later, end.catalogue(), events).carryOver(differences);
+    events.reportDropped();
+    new Revocations(cluster, end.catalogue()).revokeScannerCodes(pointMillis, later);
     List<LaterWaitingList> waitingLists = LaterWaitingList.closeAll(cluster, restored, later);
     new LaterSalePlan(cluster, end, later, events, series).store(differences);
+    // A stopped sale makes no offers when its waiting list reopens.
+    announcements.holdForDecision(restored, later);
     for (LaterWaitingList list : waitingLists) {
       list.reopen();
     }

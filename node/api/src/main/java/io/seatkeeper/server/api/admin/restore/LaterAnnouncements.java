@@ -2,76 +2,140 @@ package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
+import io.seatkeeper.core.command.Command.StopSale;
+import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.admin.reconciliation.EventChange;
+import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.problem.Problem;
+import java.io.IOException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.StringJoiner;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lists what buyers may have learnt about events after the restore point. It is not carried over,
+ * Finds what buyers may have learnt about events after the restore point. It is not carried over,
  * because it may be the damage that the restore undoes.
  *
  * @param later the catalogue at the end of the backup
  */
 record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
-  void addNotices(BackupEvents restored, BackupEvents laterEvents) {
+  /** Stores each {@link EventChange} as pending and stops its event's sale, and lists the rest. */
+  void holdForDecision(BackupEvents restored, BackupEvents laterEvents) throws IOException {
+    // Going live ends the test events. A restore to before that has nothing else to keep.
+    boolean wentLive = later.workspaces().size() > cluster.catalogue().workspaces().size();
     for (LocatedEvent start : restored.all()) {
       EventView event = start.event();
-      LocatedEvent end = laterEvents.find(event.event());
-      if (event.deleted()) {
+      LocatedEvent found = laterEvents.find(event.event());
+      EventView end = found == null || found.log().isEmpty() ? null : found.event();
+      boolean deleted = end == null || end.deleted();
+      if (event.deleted() || (deleted && wentLive)) {
         continue;
       }
-      if (end == null || end.log().isEmpty() || end.event().deleted()) {
-        addNotice(event, "was deleted after the restore point, and is back");
-      } else {
-        noteChangedDetails(event);
-        noteChangedCapacities(event, end.event());
-        noteCancellation(event);
+      holdChanges(start, end);
+      if (end != null && !deleted) {
+        noteChangedCapacities(event, end);
         noteSentMessages(event);
       }
     }
   }
 
-  private void noteChangedDetails(EventView event) {
-    String before = describeTimeAndPlace(cluster.catalogue(), event);
-    String after = describeTimeAndPlace(later, event);
-    if (!before.equals(after)) {
-      addNotice(
-          event,
-          "changed after the restore point (%s), and is back to what it was (%s). Repeat the change, or notify its buyers"
-              .formatted(after, before));
+  /**
+   * @param end null if the event was purged
+   */
+  private void holdChanges(LocatedEvent start, @Nullable EventView end) throws IOException {
+    EventView event = start.event();
+    Show restored =
+        Objects.requireNonNullElse(
+            read(cluster.catalogue(), EventDetailsStore.KIND, event), Show.NONE);
+    Show shown = Objects.requireNonNullElse(read(later, EventDetailsStore.KIND, end), restored);
+    CalledOff cancellation =
+        read(cluster.catalogue(), EventCancellationStore.KIND, event) == null
+            ? read(later, EventCancellationStore.KIND, end)
+            : null;
+    Set<EventChange> changes = EnumSet.noneOf(EventChange.class);
+    for (EventChange change : EventChange.values()) {
+      boolean happened =
+          switch (change) {
+            case DATE, VENUE -> change.separates(restored, shown);
+            case CANCELLATION -> cancellation != null;
+            case DELETION -> end == null || end.deleted();
+          };
+      if (happened) {
+        changes.add(change);
+        addNotice(event, describe(change, restored, shown) + ". It sells nothing until you decide");
+      }
+    }
+    if (changes.isEmpty()) {
+      return;
+    }
+    // An earlier restore may have stopped the sale for changes that are still undecided.
+    LaterEventChanges earlier =
+        Objects.requireNonNullElse(
+            read(cluster.catalogue(), LaterEventChanges.KIND, event),
+            LaterEventChanges.KIND.absent());
+    Show announced = shown;
+    for (EventChange change : earlier.changes()) {
+      announced = changes.add(change) ? change.applyTo(announced, earlier.later()) : announced;
+    }
+    stopSale(
+        start,
+        new LaterEventChanges(
+            changes.stream().map(EventChange::apiName).toList(),
+            restored,
+            announced,
+            cancellation == null ? earlier.cancellation() : cancellation,
+            event.sale().stopped() ? earlier.saleState() : event.sale().state().name()));
+  }
+
+  private void stopSale(LocatedEvent start, LaterEventChanges changes) throws IOException {
+    EventView event = start.event();
+    cluster.storeDocument(
+        DocumentStore.replaceCommand(
+            event.workspace(),
+            LaterEventChanges.KIND.prefix() + event.key(),
+            LaterEventChanges.class,
+            changes));
+    if (cluster.tryApply(start.log(), new StopSale(event.event())) instanceof Refused refused) {
+      cluster.losses.add(
+          "The sale of %s could not be stopped: %s"
+              .formatted(event.key(), Problem.of(refused).detail()));
     }
   }
 
-  private static String describeTimeAndPlace(ShardView catalogue, EventView event) {
-    Show show =
-        DocumentStore.read(
-            catalogue,
-            event.workspace(),
-            EventDetailsStore.KIND.prefix() + event.key(),
-            Show.class);
-    StringJoiner facts = new StringJoiner(", ").setEmptyValue("no date");
-    if (show != null) {
-      Optional.ofNullable(show.startsAt()).ifPresent(time -> facts.add("starts " + time));
-      Optional.ofNullable(show.doorsAt()).ifPresent(time -> facts.add("doors " + time));
-      Optional.ofNullable(show.endsAt()).ifPresent(time -> facts.add("ends " + time));
-      Optional.ofNullable(show.place())
-          .ifPresent(
-              place ->
-                  Stream.of(place.name(), place.street(), place.town())
-                      .filter(Objects::nonNull)
-                      .forEach(facts::add));
+  private static String describe(EventChange change, Show restored, Show later) {
+    return switch (change) {
+      case DATE, VENUE ->
+          "got another %s after the restore point (%s), and is back to what it was (%s)"
+              .formatted(change.apiName(), change.describe(later), change.describe(restored));
+      case CANCELLATION -> "was cancelled after the restore point";
+      case DELETION -> "was deleted after the restore point";
+    };
+  }
+
+  /** An event's document, also if it was set aside by a deletion; null for none. */
+  private static <T extends Record> @Nullable T read(
+      ShardView catalogue, DocumentKind<T> kind, @Nullable EventView event) {
+    if (event == null) {
+      return null;
     }
-    return facts.toString();
+    String name =
+        event.deleted()
+            ? DocumentStore.nameAfterDeletion(kind, event.event())
+            : kind.prefix() + event.key();
+    return DocumentStore.read(catalogue, event.workspace(), name, kind.type());
   }
 
   private void noteChangedCapacities(EventView event, EventView end) {
@@ -89,17 +153,6 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
             "had the capacity of %s changed to %s after the restore point, and is back to %s. To keep the change, pause its sale, repeat the change, and then reconcile"
                 .formatted(before.label(), after, before.capacity()));
       }
-    }
-  }
-
-  private void noteCancellation(EventView event) {
-    String name = EventCancellationStore.KIND.prefix() + event.key();
-    if (cluster.catalogue().document(event.workspace(), name) == null
-        && later.document(event.workspace(), name) != null) {
-      addNotice(
-          event,
-          "was cancelled after the restore point, and no longer is. Cancel it again, or notify its"
-              + " buyers");
     }
   }
 

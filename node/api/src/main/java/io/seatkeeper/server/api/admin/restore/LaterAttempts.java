@@ -34,7 +34,7 @@ record LaterAttempts(OfflineCluster cluster, BackupEvents later, LaterEvents eve
     BackupEvents recreated = new BackupEvents(cluster.contents);
     for (OrderView order : attempted) {
       if (!carryOver(recreated, events.renumberEvents(order))) {
-        cluster.notices.add(
+        cluster.losses.add(
             "The checkout %s could not be restored. Cancel or refund its payment %s at the provider."
                 .formatted(order.reference(), order.annotations().attempt().payment()));
       }

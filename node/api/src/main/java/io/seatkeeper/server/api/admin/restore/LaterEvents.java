@@ -75,16 +75,35 @@ final class LaterEvents {
     if (end != null && restored.find(event) == null && !numbers.containsKey(event)) {
       int number = recreate(end);
       numbers.put(event, number);
-      cluster.notices.add(
+      String found =
           "The event %s was created after the restore point and has sales. "
-                  .formatted(end.event().key())
-              + (number == 0
-                  ? "It cannot be recreated, because its workspace, key or seating chart differs."
-                  : "It is recreated %s, without blocks or channels."
-                      .formatted(
-                          end.event().sale().isUnannounced()
-                              ? "as a draft"
-                              : "with its sale paused")));
+              .formatted(end.event().key());
+      if (number == 0) {
+        cluster.losses.add(
+            found + "It cannot be recreated, because its workspace, key or seating chart differs.");
+      } else {
+        cluster.notices.add(
+            found
+                + "It is recreated %s, without blocks or channels."
+                    .formatted(
+                        end.event().sale().isUnannounced()
+                            ? "as a draft"
+                            : "with its sale paused"));
+      }
+    }
+  }
+
+  /** Names the later events that no sale has needed. */
+  void reportDropped() {
+    for (LocatedEvent end : later.all()) {
+      EventView event = end.event();
+      if (restored.find(event.event()) == null
+          && !numbers.containsKey(event.event())
+          && !event.deleted()) {
+        cluster.notices.add(
+            "The event %s was created after the restore point, has no sales, and is not restored."
+                .formatted(event.key()));
+      }
     }
   }
 

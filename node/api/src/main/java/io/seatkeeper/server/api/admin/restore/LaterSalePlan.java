@@ -250,7 +250,7 @@ final class LaterSalePlan {
       throws IOException {
     for (Command command : commands) {
       if (cluster.tryApply(home.log(), command) instanceof Refused refused) {
-        cluster.notices.add(
+        cluster.losses.add(
             "Seats of %s could not be withheld: %s"
                 .formatted(home.event().key(), Problem.of(refused).detail()));
       }

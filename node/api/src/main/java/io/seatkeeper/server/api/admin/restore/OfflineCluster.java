@@ -27,6 +27,9 @@ final class OfflineCluster {
   final BackupContents contents;
   final Set<String> notices = new LinkedHashSet<>();
 
+  /** What the restore cannot keep. It fails unless the operator has accepted that. */
+  final Set<String> losses = new LinkedHashSet<>();
+
   OfflineCluster(RestoredLogs logs) {
     this.logs = logs;
     this.contents = logs.contents();
@@ -62,10 +65,10 @@ final class OfflineCluster {
     }
   }
 
-  /** Stores or removes a document. A full catalogue does not stop the restore. */
+  /** Stores or removes a document. A rejection by a full catalogue is a loss. */
   void storeDocument(PaperCommand command) throws IOException {
     if (tryApply(DataDirectory.MAIN, command) instanceof Refused refused) {
-      notices.add(
+      losses.add(
           "The document %s could not be stored: %s"
               .formatted(command.name(), Problem.of(refused).detail()));
     }

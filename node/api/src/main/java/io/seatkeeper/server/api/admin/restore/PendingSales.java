@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.admin.reconciliation.EventChange;
 import io.seatkeeper.server.api.admin.reconciliation.Reconciliation;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationRequest;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult;
@@ -20,21 +21,28 @@ import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.mails.AbandonedMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.resale.DiscardedTransfers;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Decides a workspace's pending later sales, and records the decisions. Not for event loops. */
+/**
+ * Decides a workspace's pending later sales and then its changes of events, and records the
+ * decisions. Not for event loops.
+ */
 final class PendingSales {
   private static final int MAX_CONFLICTS = 1_000;
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
@@ -47,6 +55,8 @@ final class PendingSales {
   private final OrderService orders;
   private final NotificationService notifications;
   private final AbandonedMails abandonedMails;
+  private final DiscardedTransfers transfers;
+  private final PendingEventChanges eventChanges;
 
   /** Concurrent decisions would withhold the same free places, and refuse each other. */
   private final Lock deciding = new ReentrantLock(true);
@@ -58,7 +68,11 @@ final class PendingSales {
       CommandDispatcher dispatcher,
       OrderService orders,
       NotificationService notifications,
-      AbandonedMails abandonedMails) {
+      AbandonedMails abandonedMails,
+      DiscardedTransfers transfers,
+      PendingEventChanges eventChanges) {
+    this.transfers = transfers;
+    this.eventChanges = eventChanges;
     this.shards = shards;
     this.events = events;
     this.restores = restores;
@@ -91,11 +105,17 @@ final class PendingSales {
       var _ = events.findIncludingDeleted(WorkspaceScope.of(workspace), event);
     }
     boolean apply = request.decision().equals("apply");
-    Set<String> references = request.orders() == null ? null : referenceSpellings(request.orders());
+    boolean all = request.orders() == null && request.changes() == null;
+    Set<String> references =
+        referenceSpellings(Objects.requireNonNullElse(request.orders(), List.of()));
+    Set<EventChange> changes =
+        Objects.requireNonNullElse(request.changes(), List.<String>of()).stream()
+            .map(PendingSales::parseChange)
+            .collect(Collectors.toSet());
     Predicate<LaterSale> wanted =
         sale ->
             (event == null || event.equals(sale.eventKey()))
-                && (references == null || references.contains(sale.reference()));
+                && (all || references.contains(sale.reference()));
     List<LaterSale> decided = new ArrayList<>();
     List<SaleConflict> conflicts = new ArrayList<>();
     List<Reconciliation> reconciliations = new ArrayList<>();
@@ -123,7 +143,25 @@ final class PendingSales {
     for (Reconciliation reconciliation : reconciliations) {
       reconciliation.releaseLeftovers(pending);
     }
-    return new ReconciliationResult(decided.size(), pending.size(), conflicts);
+    PendingEventChanges.Result changed =
+        eventChanges.applyOrDiscard(
+            workspace,
+            apply,
+            (key, change) ->
+                (event == null || event.equals(key)) && (all || changes.contains(change)));
+    return new ReconciliationResult(
+        decided.size() + changed.decided(),
+        (long) pending.size() + eventChanges.list(workspace).size(),
+        conflicts,
+        changed.conflicts().isEmpty() ? null : changed.conflicts());
+  }
+
+  private static EventChange parseChange(String name) {
+    return Stream.of(EventChange.values())
+        .filter(change -> change.apiName().equals(name))
+        .findFirst()
+        .orElseThrow(
+            () -> Problems.invalidValue("/changes", "Use date, venue, cancellation or deletion."));
   }
 
   /** Returns the references both as typed and normalised. */
@@ -142,6 +180,7 @@ final class PendingSales {
       List<LaterSale> discarded = apply ? List.of() : document.getValue();
       for (LaterSale sale : discarded) {
         abandonedMails.discardMailHistory(workspace, sale);
+        transfers.withdraw(workspace, sale.group(), sale.reference());
       }
       rewriteDocument(workspace, document.getKey(), document.getValue(), apply);
       for (LaterSale sale : discarded) {

@@ -12,6 +12,7 @@ import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingEventChange;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingSale;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingSalePage;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.Promotion;
@@ -43,9 +44,15 @@ final class RestoreEndpoints {
   private final CommandDispatcher dispatcher;
   private final Restores restores;
   private final PendingSales pending;
+  private final PendingEventChanges eventChanges;
 
   RestoreEndpoints(
-      Shard catalogue, Restores restores, CommandDispatcher dispatcher, PendingSales pending) {
+      Shard catalogue,
+      Restores restores,
+      CommandDispatcher dispatcher,
+      PendingSales pending,
+      PendingEventChanges eventChanges) {
+    this.eventChanges = eventChanges;
     this.catalogue = catalogue;
     this.restores = restores;
     this.dispatcher = dispatcher;
@@ -81,13 +88,15 @@ final class RestoreEndpoints {
   }
 
   private ApiResponse status(Exchange exchange) {
+    String workspace = exchange.credential().workspace();
     Restores.StoredRestore latest = restores.latest();
     RestoreStatus status =
         latest == null
             ? new RestoreStatus(false, 0, null, null)
             : new RestoreStatus(
                 latest.restore().quarantined(),
-                restores.laterSales().listPending(exchange.credential().workspace()).count(),
+                restores.laterSales().listPending(workspace).count()
+                    + eventChanges.list(workspace).size(),
                 Instant.ofEpochMilli(latest.restore().restorePointMillis()).toString(),
                 Instant.ofEpochMilli(latest.restore().backupEndMillis()).toString());
     return ApiResponse.json(200, status);
@@ -104,9 +113,12 @@ final class RestoreEndpoints {
             .sorted(Comparator.comparing(RestoreEndpoints::cursor))
             .limit(limit + 1L)
             .toList();
+    List<PendingEventChange> changes =
+        after.isEmpty() ? eventChanges.list(exchange.credential().workspace()) : List.of();
     PendingSalePage page =
         new PendingSalePage(
             sales.stream().limit(limit).map(RestoreEndpoints::toPendingSale).toList(),
+            changes.isEmpty() ? null : changes,
             sales.size() > limit ? cursor(sales.get(limit - 1)) : null);
     return ApiResponse.json(200, page);
   }

@@ -1,12 +1,19 @@
 package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
+import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
+import io.seatkeeper.server.api.admin.reconciliation.StoppedSaleGuard;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mails.AbandonedMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.resale.DiscardedTransfers;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
 
@@ -18,8 +25,24 @@ public final class RestoreFeature extends ApiFeature {
       PaymentOrderAccess paymentOrders,
       PaymentProcessor payments,
       NotificationService notifications,
-      AbandonedMails abandonedMails) {
+      AbandonedMails abandonedMails,
+      DiscardedTransfers transfers,
+      EventDetailsStore eventDetails,
+      EventCancellationStore cancellations,
+      DeletedEventDocuments deletedDocuments) {
     Restores restores = context.restores();
+    DocumentStore<LaterEventChanges> undecided = context.stores().of(LaterEventChanges.KIND);
+    context.dispatcher().addListener(new StoppedSaleGuard(undecided));
+    PendingEventChanges eventChanges =
+        new PendingEventChanges(
+            undecided,
+            context.events(),
+            context.dispatcher(),
+            restores.laterSales(),
+            eventDetails,
+            cancellations,
+            deletedDocuments,
+            notifications);
     addRoutes(
         new RestoreEndpoints(
                 context.catalogue(),
@@ -32,7 +55,10 @@ public final class RestoreFeature extends ApiFeature {
                     context.dispatcher(),
                     orders,
                     notifications,
-                    abandonedMails))
+                    abandonedMails,
+                    transfers,
+                    eventChanges),
+                eventChanges)
             .routes());
     context
         .metrics()
@@ -44,11 +70,14 @@ public final class RestoreFeature extends ApiFeature {
         .metrics()
         .gauge(
             "later.sales.pending",
-            "Sales after the restore point that are neither applied nor discarded",
+            "Sales and changes of events after the restore point that are neither applied nor"
+                + " discarded",
             () ->
                 context.catalogue().read(ShardView::workspaces).stream()
-                    .mapToLong(each -> restores.laterSales().listPending(each.workspace()).count())
-                    .sum());
+                        .mapToLong(
+                            each -> restores.laterSales().listPending(each.workspace()).count())
+                        .sum()
+                    + context.catalogue().read(LaterEventChanges::countIn));
     schedule(
         new RestoredAttemptSweep(
                 context.catalogue(),

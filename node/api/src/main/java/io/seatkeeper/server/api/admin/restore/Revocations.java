@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.OrderCommand.AdvanceOrderLink;
 import io.seatkeeper.core.command.OrderCommand.OrderLink;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
@@ -23,6 +24,7 @@ import io.seatkeeper.server.api.admin.setup.RestoredConnections;
 import io.seatkeeper.server.api.admin.staff.RestoredStaff;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.shop.changes.RestoredWebhooks;
+import io.seatkeeper.server.api.shop.tickets.ScannerKeys;
 import io.seatkeeper.server.auth.RevokedSessions;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -43,8 +45,9 @@ record Revocations(OfflineCluster cluster, ShardView later) {
     for (WorkspaceView end : later.workspaces()) {
       WorkspaceView restored = Workspaces.findOrNull(cluster.catalogue(), end.workspace());
       if (restored == null) {
-        cluster.notices.add(
-            "The workspace %s was created after the restore point. Neither it nor its sales are restored."
+        cluster.losses.add(
+            ("The workspace %s was created after the restore point, as going live does. Its events,"
+                    + " sales and keys cannot be restored to an earlier time.")
                 .formatted(end.workspace()));
       } else {
         revokeKeys(restored, end);
@@ -75,7 +78,7 @@ record Revocations(OfflineCluster cluster, ShardView later) {
                             after.reference(),
                             repetition(before.link(), after.link())))
                     instanceof Refused)) {
-          cluster.notices.add(
+          cluster.losses.add(
               "The order %s was reissued after the restore point, but its earlier link works again."
                   .formatted(after.reference()));
         }
@@ -92,6 +95,23 @@ record Revocations(OfflineCluster cluster, ShardView later) {
             AdvanceOrderLink.KEEP_CODES,
             after.recipientErased())
         : after;
+  }
+
+  /** Ends all scanner codes if the cluster could not tell the later ones from the others. */
+  void revokeScannerCodes(long pointMillis, BackupEvents laterEvents) throws IOException {
+    for (WorkspaceView each : cluster.catalogue().workspaces()) {
+      String workspace = each.workspace();
+      if (!ScannerKeys.mayMissLaterTokens(later, workspace, pointMillis)) {
+        continue;
+      }
+      for (LocatedEvent end : laterEvents.all()) {
+        EventView event = end.event();
+        if (event.workspace().equals(workspace) && !event.archived()) {
+          cluster.storeDocument(ScannerKeys.revocationCommand(later, workspace, event.key()));
+        }
+      }
+      cluster.notices.add("All scanner codes have ended. Make new ones under Check-in.");
+    }
   }
 
   /** Sessions are not stored, so those from before the restore point end too. */

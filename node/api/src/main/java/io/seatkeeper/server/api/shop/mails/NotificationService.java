@@ -258,6 +258,15 @@ public final class NotificationService {
     return told.size() + holders.size();
   }
 
+  /** Sends an event's details again if its buyers were told of a change that a restore undid. */
+  public void retractAbandonedChange(EventMetadata event) throws InterruptedException {
+    Predicate<Buyer> misinformed =
+        buyer -> Stream.ofNullable(buyer.latestMail(CHANGED)).anyMatch(abandoned::includes);
+    if (buyersOf(event).stream().map(StoredBuyer::buyer).anyMatch(misinformed)) {
+      var _ = queueForEvent(event, CHANGED, 1, misinformed);
+    }
+  }
+
   /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
   boolean mayNeedReminder(
       EventMetadata event, OrderView order, long number, Predicate<Buyer> wanted) {

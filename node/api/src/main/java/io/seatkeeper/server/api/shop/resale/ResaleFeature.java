@@ -30,6 +30,7 @@ import java.util.List;
 /** The routes, emails and task of waiting lists, returns and transfers. */
 public final class ResaleFeature extends ApiFeature {
   private final RecipientNotifications recipients;
+  private final DiscardedTransfers discardedTransfers;
 
   public ResaleFeature(
       ApiContext context,
@@ -101,6 +102,7 @@ public final class ResaleFeature extends ApiFeature {
             context.restores().laterSales(),
             notifications,
             details);
+    discardedTransfers = new DiscardedTransfers(context.personalData(), transfers);
     recipients =
         new RecipientNotifications(
             context.personalData(), transfers, retention, cancellations, context.time());
@@ -144,6 +146,10 @@ public final class ResaleFeature extends ApiFeature {
                 retention,
                 () -> List.of(context.mail().isEnabled(), context.pageSale().test(Mode.LIVE)))
             ::start);
+  }
+
+  public DiscardedTransfers discardedTransfers() {
+    return discardedTransfers;
   }
 
   public void resendTickets(OrderService.LoadedOrder order) throws InterruptedException {

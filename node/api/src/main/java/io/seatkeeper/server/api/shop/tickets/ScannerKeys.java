@@ -1,10 +1,12 @@
 package io.seatkeeper.server.api.shop.tickets;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
@@ -29,6 +31,7 @@ import io.seatkeeper.server.ticketing.ticket.TicketBodies;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -92,6 +95,34 @@ public final class ScannerKeys {
     this.revocations = revocations;
     this.time = time;
     this.staff = stores.of(StaffGrants.KIND);
+  }
+
+  /**
+   * Whether the record of issued tokens cannot end those from after a restore point: it is full of
+   * them, or it stays behind when their events move to another cell.
+   *
+   * @param later the catalogue at the end of the backup
+   */
+  public static boolean mayMissLaterTokens(ShardView later, String workspace, long pointMillis) {
+    CellDirectory cells = CellDirectory.readFrom(later);
+    String name =
+        ScannerRevocations.issuedKind(cells.isPrimary()).prefix() + ScannerRevocations.ISSUED;
+    IssuedTokens issued = DocumentStore.read(later, workspace, name, IssuedTokens.class);
+    long count =
+        issued == null
+            ? 0
+            : issued.tokens.stream().filter(token -> token.wallMillis > pointMillis).count();
+    return count >= (cells.isDivided() ? 1 : ScannerRevocations.MAX_ENTRIES);
+  }
+
+  /** The command that ends all tokens of an event that a catalogue accepts. */
+  public static StorePaper revocationCommand(ShardView catalogue, String workspace, String event) {
+    String name = SERIES.prefix() + event;
+    DoorSeries current =
+        Objects.requireNonNullElse(
+            DocumentStore.read(catalogue, workspace, name, DoorSeries.class), SERIES.absent());
+    return DocumentStore.replaceCommand(
+        workspace, name, DoorSeries.class, new DoorSeries(current.series() + 1));
   }
 
   /** Issues a token that is revoked together with the requesting key. */

@@ -41,9 +41,9 @@ import java.util.stream.Stream;
  * applies.
  */
 final class ScannerRevocations {
-  private static final String ISSUED = "scanners";
+  static final String ISSUED = "scanners";
   private static final String REPORTED = "revocations";
-  private static final int MAX_ENTRIES = 1_000;
+  static final int MAX_ENTRIES = 1_000;
 
   private final HomeCalls calls;
   private final Restores restores;
@@ -86,17 +86,20 @@ final class ScannerRevocations {
     this.restores = restores;
     this.time = time;
     this.series = stores.of(ScannerKeys.SERIES);
-    DocumentKind<IssuedTokens> inCell = ScannerKeys.ISSUED_IN_CELL;
-    this.issued =
-        stores.of(
-            primaryCell
-                ? RevokedSessions.KIND.withType(IssuedTokens.class, inCell.absent())
-                : inCell);
-    this.reported = stores.of(inCell.withType(Reported.class, new Reported(List.of())));
+    this.issued = stores.of(issuedKind(primaryCell));
+    this.reported =
+        stores.of(ScannerKeys.ISSUED_IN_CELL.withType(Reported.class, new Reported(List.of())));
     Cells cells = calls.cells();
     this.status = cells.define("scanner-status", Query.class, Status.class, this::readStatus);
     this.register = cells.define("scanner-issued", Query.class, Empty.class, this::storeIssue);
     this.report = cells.define("scanner-revoked", Revocation.class, Empty.class, this::storeReport);
+  }
+
+  static DocumentKind<IssuedTokens> issuedKind(boolean primaryCell) {
+    DocumentKind<IssuedTokens> inCell = ScannerKeys.ISSUED_IN_CELL;
+    return primaryCell
+        ? RevokedSessions.KIND.withType(IssuedTokens.class, inCell.absent())
+        : inCell;
   }
 
   /** The accesses for a new token. */

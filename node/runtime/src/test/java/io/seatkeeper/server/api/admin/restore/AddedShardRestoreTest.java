@@ -125,11 +125,7 @@ class AddedShardRestoreTest {
 
     Path data = directory.resolve("standalone");
     ClusterRestore.restore(
-        new FullBackup(directory.resolve("full")),
-        SealingKeys.NONE,
-        data,
-        false,
-        scene.server.time());
+        new FullBackup(directory.resolve("full")), SealingKeys.NONE, data, scene.server.time());
 
     try (TestServer restored = scene.server.joinedBy(TestServer.config(data))) {
       assertThat(scene.gala.on(restored).state(order)).isEqualTo("captured");

@@ -20,6 +20,7 @@ import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.StorageException;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore.OnLoss;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.testsupport.TestSeed;
 import java.io.IOException;
@@ -168,7 +169,12 @@ class BackupDamageTest {
       RestorePoint accepted = RestorePoint.find(folder, null, true);
       assertThat(
               ClusterRestore.restore(
-                      accepted, SealingKeys.NONE, root.resolve("accepted"), true, TimeSource.SYSTEM)
+                      accepted,
+                      SealingKeys.NONE,
+                      root.resolve("accepted"),
+                      TimeSource.SYSTEM,
+                      new LaterErasures(),
+                      OnLoss.ACCEPT)
                   .complete())
           .isFalse();
     }

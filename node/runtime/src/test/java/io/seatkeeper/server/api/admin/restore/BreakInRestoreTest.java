@@ -120,6 +120,21 @@ class BreakInRestoreTest {
         .containsExactly(200, 403, 200);
   }
 
+  @Test
+  void shouldEndALaterScannerCodeThatTheRecordOfIssuedCodesHasDropped() throws Exception {
+    scene.markRestorePoint();
+    Object first = scannerCode("Side");
+    for (int more = 0; more < 1_000; more++) {
+      scannerCode("Door " + more);
+    }
+
+    scene.restore(true);
+
+    assertThat(Stream.of(first, scannerCode("Side")))
+        .map(code -> scene.server.post("/v1/door", JsonObject.of("pass", code).encode()).status())
+        .containsExactly(403, 200);
+  }
+
   private Object scannerCode(String entrance) {
     return scene
         .send(

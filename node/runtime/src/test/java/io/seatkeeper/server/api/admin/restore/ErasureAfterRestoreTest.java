@@ -8,8 +8,10 @@ import io.seatkeeper.replication.backup.FullBackup;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore.OnLoss;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.keys.SealingKeys;
@@ -120,7 +122,7 @@ class ErasureAfterRestoreTest {
             .readErasures(continuous, source.condition());
 
     assertThat(
-            ClusterRestore.restore(source, keys, root.resolve("new"), true, time, erasures)
+            ClusterRestore.restore(source, keys, root.resolve("new"), time, erasures, OnLoss.ACCEPT)
                 .notices())
         .anyMatch(notice -> notice.contains(entries + " has an end that is not signed"))
         .anyMatch(notice -> notice.contains("erased again"));
@@ -144,7 +146,7 @@ class ErasureAfterRestoreTest {
 
     assertThat(
             ClusterRestore.restore(
-                    source, SealingKeys.NONE, root.resolve("new"), true, time, erasures)
+                    source, SealingKeys.NONE, root.resolve("new"), time, erasures, OnLoss.ACCEPT)
                 .notices())
         .anyMatch(notice -> notice.contains(entries.toString()));
   }
@@ -236,9 +238,12 @@ class ErasureAfterRestoreTest {
         new OtherBackups(old, null).readErasures(continuous, source.condition());
     ClusterRestore.Report report =
         ClusterRestore.restore(
-            source, SealingKeys.NONE, config().node().dataDirectory(), quarantined, time, erasures);
+            source, SealingKeys.NONE, config().node().dataDirectory(), time, erasures, OnLoss.FAIL);
     server = server.joinedBy(config());
     server.awaitPersonalData();
+    if (!quarantined) {
+      TestBackups.promote(server);
+    }
     return report;
   }
 

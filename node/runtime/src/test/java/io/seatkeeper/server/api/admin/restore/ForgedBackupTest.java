@@ -15,6 +15,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.coordination.BackupSigning;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore.OnLoss;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.keys.SealingKeys;
@@ -126,9 +127,9 @@ class ForgedBackupTest {
                     source,
                     SealingKeys.NONE,
                     folder.resolve("data"),
-                    true,
                     TimeSource.SYSTEM,
-                    erasures)
+                    erasures,
+                    OnLoss.FAIL)
                 .notices())
         .anyMatch(notice -> notice.contains("forged is signed by an unknown sealing key"));
   }

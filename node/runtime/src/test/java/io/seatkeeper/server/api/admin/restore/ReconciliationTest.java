@@ -173,7 +173,7 @@ class ReconciliationTest {
     scene.server.shard().submit(Request.unkeyed(new ForgetEvent(event))).join();
     scene.restore(true);
 
-    scene.decide("apply");
+    scene.decide("apply", later);
 
     assertThat(scene.gala.state(later)).isEqualTo("captured");
   }

@@ -12,6 +12,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -80,7 +81,11 @@ final class RestoreFixture implements AutoCloseable {
     point = wallMillis;
   }
 
-  /** Stops the node, and starts one that is restored to the mark. */
+  /**
+   * Stops the node, and starts one that is restored to the mark.
+   *
+   * @param quarantined false to promote it at once
+   */
   ClusterRestore.Report restore(boolean quarantined) throws IOException, InterruptedException {
     if (restores == 0) {
       server.closeWithBackup();
@@ -90,10 +95,12 @@ final class RestoreFixture implements AutoCloseable {
     String data = "restored-" + ++restores;
     RestorePoint source = RestorePoint.find(directory.resolve("backup"), point);
     ClusterRestore.Report report =
-        ClusterRestore.restore(
-            source, SavedKeys.of(server), directory.resolve(data), quarantined, time);
+        ClusterRestore.restore(source, SavedKeys.of(server), directory.resolve(data), time);
     server = server.joinedBy(config(data));
     server.awaitPersonalData();
+    if (!quarantined) {
+      TestBackups.promote(server);
+    }
     gala = gala.on(server);
     return report;
   }

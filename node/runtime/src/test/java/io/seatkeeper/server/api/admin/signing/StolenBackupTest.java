@@ -21,6 +21,7 @@ import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
@@ -148,12 +149,11 @@ class StolenBackupTest {
             ? new FullBackup(folder.resolve(backup))
             : RestorePoint.find(folder.resolve(backup), null);
     notices =
-        ClusterRestore.restore(source, keys, folder.resolve("copy"), false, original.time())
-            .notices();
+        ClusterRestore.restore(source, keys, folder.resolve("copy"), original.time()).notices();
     ServerConfig config = TestServer.config(folder.resolve("copy"));
     TestServer copy = original.joinedBy(config.withNode(config.node().withTime(original.time())));
     copy.awaitPersonalData();
-    return copy;
+    return TestBackups.promote(copy);
   }
 
   @Test

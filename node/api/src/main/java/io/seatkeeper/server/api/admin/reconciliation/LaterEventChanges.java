@@ -1,0 +1,75 @@
+package io.seatkeeper.server.api.admin.reconciliation;
+
+import io.avaje.jsonb.Json;
+import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.lifecycle.DocumentKind;
+import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
+import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
+import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
+import io.seatkeeper.server.lifecycle.DocumentOwner;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
+import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.lifecycle.Location;
+import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What was announced about one event after a restore point, and is neither applied nor discarded.
+ * The event's sale is stopped for as long as this document exists.
+ *
+ * @param pending the {@linkplain EventChange#apiName names} of the undecided changes
+ * @param restored the event's details at the restore point
+ * @param later its details at the end of the backup
+ * @param cancellation null unless it was cancelled later
+ * @param saleState the state in which the sale resumes; null if it was stopped already
+ */
+@Json
+public record LaterEventChanges(
+    List<String> pending,
+    Show restored,
+    Show later,
+    @Nullable CalledOff cancellation,
+    @Nullable String saleState) {
+
+  public static final DocumentKind<LaterEventChanges> KIND =
+      new DocumentKind<>(
+          "undecided/",
+          LaterEventChanges.class,
+          new LaterEventChanges(List.of(), Show.NONE, Show.NONE, null, null),
+          new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
+          Location.CELL,
+          OnGoLive.SKIP,
+          OnRestore.CUSTOM,
+          Archiving.NEVER,
+          QuotaClass.ESSENTIAL);
+
+  /** The number of pending changes in all workspaces. */
+  public static long countIn(ShardView catalogue) {
+    return catalogue.workspaces().stream()
+        .flatMap(each -> catalogue.documents(each.workspace(), KIND.prefix()).stream())
+        .flatMap(
+            document ->
+                Stream.ofNullable(
+                    DocumentStore.read(
+                        catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
+        .mapToLong(stored -> stored.pending.size())
+        .sum();
+  }
+
+  /** The pending changes, in the order in which they are applied. */
+  public List<EventChange> changes() {
+    return Stream.of(EventChange.values())
+        .filter(each -> pending.contains(each.apiName()))
+        .toList();
+  }
+
+  public LaterEventChanges without(EventChange decided) {
+    List<String> left = pending.stream().filter(name -> !name.equals(decided.apiName())).toList();
+    return new LaterEventChanges(left, restored, later, cancellation, saleState);
+  }
+}

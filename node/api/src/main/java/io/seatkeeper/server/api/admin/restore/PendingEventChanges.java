@@ -1,0 +1,189 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
+
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Request;
+import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
+import io.seatkeeper.server.api.admin.events.EventDeleter;
+import io.seatkeeper.server.api.admin.reconciliation.EventChange;
+import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.EventChangeConflict;
+import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingEventChange;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
+import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.problem.ProblemException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides the changes of events that followed a restore point, and resumes their sales. A decision
+ * takes effect before it is recorded, so it is safe to repeat. Not for event loops.
+ */
+record PendingEventChanges(
+    DocumentStore<LaterEventChanges> store,
+    EventDirectory events,
+    CommandDispatcher dispatcher,
+    LaterSales laterSales,
+    EventDetailsStore eventDetails,
+    EventCancellationStore cancellations,
+    DeletedEventDocuments deletedDocuments,
+    NotificationService notifications) {
+
+  record Result(int decided, List<EventChangeConflict> conflicts) {}
+
+  /** A workspace's pending changes, by event. */
+  List<PendingEventChange> list(String workspace) {
+    List<PendingEventChange> items = new ArrayList<>();
+    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
+      LaterEventChanges undecided = stored.record();
+      for (EventChange change : undecided.changes()) {
+        boolean ofDetails = change == EventChange.DATE || change == EventChange.VENUE;
+        items.add(
+            new PendingEventChange(
+                stored.name(),
+                change.apiName(),
+                ofDetails ? undecided.restored() : null,
+                ofDetails ? undecided.later() : null));
+      }
+    }
+    return items;
+  }
+
+  /**
+   * @param chosen takes an event's key and one of its changes
+   */
+  Result applyOrDiscard(String workspace, boolean apply, BiPredicate<String, EventChange> chosen)
+      throws InterruptedException {
+    int decided = 0;
+    List<EventChangeConflict> conflicts = new ArrayList<>();
+    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
+      String key = stored.name();
+      for (EventChange change : stored.record().changes()) {
+        if (chosen.test(key, change)) {
+          String conflict = decide(workspace, key, change, apply);
+          if (conflict.isEmpty()) {
+            decided++;
+          } else {
+            conflicts.add(new EventChangeConflict(key, change.apiName(), conflict));
+          }
+        }
+      }
+    }
+    return new Result(decided, conflicts);
+  }
+
+  /** Returns why the change stays pending; empty if it does not. */
+  private String decide(String workspace, String key, EventChange change, boolean apply)
+      throws InterruptedException {
+    EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), key);
+    if (event == null) {
+      // A node has died while it deleted the event.
+      store.delete(workspace, key);
+      return "";
+    }
+    LaterEventChanges undecided = store.get(workspace, key).record();
+    String conflict = apply ? apply(event, change, undecided) : "";
+    if (!conflict.isEmpty()) {
+      return conflict;
+    }
+    boolean deleted = apply && change == EventChange.DELETION;
+    LaterEventChanges left = store.update(workspace, key, each -> each.without(change)).record();
+    if (left.pending().isEmpty()) {
+      store.delete(workspace, key);
+    }
+    if (deleted) {
+      deletedDocuments.releaseKey(event);
+    } else if (left.pending().isEmpty()) {
+      resume(event, undecided);
+    }
+    return "";
+  }
+
+  private String apply(EventMetadata event, EventChange change, LaterEventChanges undecided)
+      throws InterruptedException {
+    return switch (change) {
+      case DATE, VENUE -> changeDetails(event, change, undecided);
+      case CANCELLATION -> {
+        var _ =
+            cancellations.cancel(
+                event.workspace(), event.key(), Objects.requireNonNull(undecided.cancellation()));
+        yield "";
+      }
+      case DELETION -> delete(event);
+    };
+  }
+
+  private String changeDetails(EventMetadata event, EventChange change, LaterEventChanges undecided)
+      throws InterruptedException {
+    Show current = eventDetails.get(event.workspace(), event.key()).record();
+    if (change.separates(current, undecided.restored())) {
+      return change.separates(current, undecided.later())
+          ? "The event's %s has been changed since the restore.".formatted(change.apiName())
+          : "";
+    }
+    Show changed = change.applyTo(current, undecided.later());
+    eventDetails
+        .documents()
+        .store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, changed);
+    return "";
+  }
+
+  private String delete(EventMetadata event) throws InterruptedException {
+    if (laterSales
+        .listPending(event.workspace())
+        .anyMatch(
+            sale ->
+                sale.event() == event.number()
+                    || sale.places().stream().anyMatch(place -> place.event() == event.number()))) {
+      return "Apply or discard the event's later sales first.";
+    }
+    try {
+      deletedDocuments.requireDeletable(event);
+      var _ = new EventDeleter(dispatcher).delete(event, true);
+      return "";
+    } catch (ProblemException refused) {
+      if (refused.problem().status() != 409) {
+        throw refused;
+      }
+      return refused.problem().detail();
+    }
+  }
+
+  /** After a failure here, the sale stays stopped until staff resume it. */
+  private void resume(EventMetadata event, LaterEventChanges decided) throws InterruptedException {
+    if (cancellations.find(event.workspace(), event.key()) != null) {
+      setSaleState(event, SaleState.CLOSED);
+      return;
+    }
+    Show current = eventDetails.get(event.workspace(), event.key()).record();
+    if (Stream.of(EventChange.values())
+        .anyMatch(each -> each.separates(current, decided.later()))) {
+      notifications.retractAbandonedChange(event);
+    }
+    String before = decided.saleState();
+    if (before != null) {
+      setSaleState(event, SaleState.valueOf(before));
+    }
+  }
+
+  /** The engine rejects this if the sale has closed meanwhile, and it then stays so. */
+  private void setSaleState(EventMetadata event, SaleState state) throws InterruptedException {
+    Request request = Request.unkeyed(new SetSaleState(event.number(), state));
+    var _ = allowRejection(() -> dispatcher.submit(event, _ -> request));
+  }
+}

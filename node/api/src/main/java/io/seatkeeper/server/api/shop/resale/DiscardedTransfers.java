@@ -1,0 +1,40 @@
+package io.seatkeeper.server.api.shop.resale;
+
+import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
+import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
+
+/** Ends the transfers that were accepted after a restore point, and are discarded. */
+public final class DiscardedTransfers {
+  private final PersonalDataStore personalData;
+  private final TransferService transfers;
+
+  DiscardedTransfers(PersonalDataStore personalData, TransferService transfers) {
+    this.personalData = personalData;
+    this.transfers = transfers;
+  }
+
+  /**
+   * Notifies the recipients who have accepted a transfer that the order lacks. Their invitations
+   * end too, or they could accept them again. Idempotent, and not for event loops.
+   */
+  public void withdraw(String workspace, String group, String reference)
+      throws InterruptedException {
+    for (StoredRecipient stored :
+        new TicketRecipientStore(personalData).findByOrder(workspace, group, reference)) {
+      Recipient recipient = stored.recipient();
+      Recipient withdrawn = recipient.withoutTicket();
+      LoadedOrder order = transfers.orderOf(stored);
+      if (order != null
+          && recipient.acceptedMillis() != 0
+          && !TransferService.isAccepted(order, recipient)) {
+        long number = recipient.notified().getOrDefault(NotificationService.UPDATED, 0L) + 1;
+        personalData.apply(
+            transfers.notificationChanges(stored, withdrawn, NotificationService.UPDATED, number));
+      }
+    }
+  }
+}

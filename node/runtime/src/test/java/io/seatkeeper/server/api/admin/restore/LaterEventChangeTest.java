@@ -1,0 +1,175 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestResale.Link;
+import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What buyers and holders were told after a restore point is undone only by a decision. */
+@Tag("integration")
+class LaterEventChangeTest {
+  private static final String FIRST = "2099-05-01T19:00:00Z";
+  private static final String POSTPONED = "2099-05-08T19:00:00Z";
+
+  @AutoClose private RestoreFixture scene;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    scene = new RestoreFixture(directory);
+    announce(FIRST, "Old Hall");
+  }
+
+  @Test
+  void shouldSellNothingUntilALaterCancellationIsDiscarded() throws Exception {
+    scene.markRestorePoint();
+    scene.send("PUT", scene.gala.path("/calling-off"), "{}");
+    scene.restore(false);
+
+    assertThat(pendingChanges()).containsExactly("cancellation");
+    assertThat(scene.get("/v1/restore").number("pending")).isEqualTo(1);
+    assertThat(book().code()).isEqualTo("SALE_STOPPED");
+    assertThat(scene.server.put(scene.gala.path("/sale/state"), "{\"state\":\"on-sale\"}").code())
+        .isEqualTo("EVENT_CHANGE_PENDING");
+
+    assertThat(scene.decide("discard").number("pending")).isZero();
+
+    assertThat(scene.gala.state(scene.buy("ada", "Stalls-A-1"))).isEqualTo("captured");
+  }
+
+  @Test
+  void shouldKeepAnEventCancelledWhoseLaterDeletionIsDiscarded() throws Exception {
+    scene.markRestorePoint();
+    scene.gala.pause();
+    scene.send("PUT", scene.gala.path("/calling-off"), "{\"note\":\"Storm.\"}");
+    scene.send("DELETE", scene.gala.path(""), null);
+    scene.restore(true);
+    assertThat(pendingChanges()).containsExactly("cancellation", "deletion");
+
+    decide("discard", "deletion");
+    scene.decide("apply");
+
+    assertThat(scene.get(scene.gala.path("/calling-off")).json("note")).isEqualTo("Storm.");
+    assertThat(scene.get(scene.gala.path("/sale")).json("state")).isEqualTo("closed");
+  }
+
+  @Test
+  void shouldDecideADateAndAVenueSeparately() throws Exception {
+    scene.markRestorePoint();
+    announce(POSTPONED, "New Hall");
+    scene.restore(false);
+
+    assertThat(decide("apply", "date").number("pending")).isEqualTo(1);
+    assertThat(book().code()).isEqualTo("SALE_STOPPED");
+    decide("discard", "venue");
+
+    assertThat(scene.get(scene.gala.path("/show")).body()).contains(POSTPONED, "Old Hall");
+    succeeded(book());
+  }
+
+  @Test
+  void shouldNotOverwriteADateThatWasSetAfterTheRestore() throws Exception {
+    scene.markRestorePoint();
+    announce(POSTPONED, "Old Hall");
+    scene.restore(false);
+    announce("2099-06-01T19:00:00Z", "Old Hall");
+
+    assertThat(scene.decide("apply").list("eventConflicts")).hasSize(1);
+    assertThat(scene.get(scene.gala.path("/show")).body()).contains("2099-06-01");
+  }
+
+  @Test
+  void shouldLeaveAPausedSalePausedAfterTheDecision() throws Exception {
+    scene.gala.pause();
+    scene.markRestorePoint();
+    announce(POSTPONED, "Old Hall");
+    scene.restore(true);
+
+    scene.decide("apply");
+
+    assertThat(scene.get(scene.gala.path("/sale")).json())
+        .containsEntry("state", "paused")
+        .containsEntry("stopped", false);
+  }
+
+  @Test
+  void shouldDeleteAnEventOnlyAfterItsLaterSalesAreDecided() throws Exception {
+    scene.send("PUT", scene.gala.path("/show"), "{}");
+    scene.markRestorePoint();
+    scene.buy("ada", "Stalls-A-1");
+    scene.gala.delete();
+    scene.restore(true);
+    assertThat(decide("apply", "deletion").list("eventConflicts")).hasSize(1);
+
+    assertThat(scene.decide("apply").number("pending")).isZero();
+
+    assertThat(scene.get("/v1/deleted-events").body()).contains("\"gala\"");
+  }
+
+  @Test
+  void shouldTellBuyersOfTheRestoredDateWhenALaterOneIsDiscarded() throws Exception {
+    scene.buy("ada", "Stalls-A-1");
+    scene.markRestorePoint();
+    announce(POSTPONED, "Old Hall");
+    scene.send("POST", scene.gala.path("/mails"), "{\"kind\":\"changed\"}");
+    scene.awaitMails("ada", 2);
+    scene.restore(false);
+
+    scene.decide("discard");
+
+    assertThat(scene.awaitMails("ada", 3).getLast().text("text/plain"))
+        .containsPattern("May 1\\b|\\b1 May");
+  }
+
+  @Test
+  void shouldTellTheRecipientOfADiscardedTransferAndEndTheInvitation() throws Exception {
+    TestResale resale = TestResale.open(scene.server, "club", 1);
+    Opened sender = resale.sell("sender@example.org", "A-1");
+    scene.markRestorePoint();
+    succeeded(resale.transfer(sender, "friend@example.org"));
+    Link transfer = resale.transferIn(scene.awaitMails("friend", 1).getFirst().text("text/plain"));
+    succeeded(resale.accept(transfer));
+    scene.awaitMails("friend", 2);
+    scene.restore(false);
+
+    scene.decide("discard");
+
+    assertThat(scene.awaitMails("friend", 3).getLast().text("text/plain")).contains("cancelled");
+    assertThat(new TestResale(resale.shop().on(scene.server)).accept(transfer).code())
+        .isEqualTo("TRANSFER_UNKNOWN");
+  }
+
+  private void announce(String starts, String venue) {
+    JsonObject show =
+        JsonObject.of("startsAt", starts, "timeZone", "UTC", "place", JsonObject.of("name", venue));
+    scene.send("PUT", scene.gala.path("/show"), show.encode());
+  }
+
+  private Response book() {
+    return scene.server.post(
+        scene.gala.path("/bookings"), "{\"order\":\"staff\",\"objects\":[\"Stalls-A-2\"]}");
+  }
+
+  private Response decide(String decision, String change) {
+    JsonObject body = JsonObject.of("decision", decision, "changes", List.of(change));
+    return scene.send("POST", "/v1/restore/reconciliations", body.encode());
+  }
+
+  private List<Object> pendingChanges() {
+    return scene.get("/v1/restore/later-sales").list("eventChanges").stream()
+        .<Object>map(item -> ((Map<?, ?>) item).get("change"))
+        .toList();
+  }
+}
