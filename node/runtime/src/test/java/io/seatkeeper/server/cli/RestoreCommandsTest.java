@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,10 +35,14 @@ class RestoreCommandsTest {
   @TempDir private Path root;
   @AutoClose private TestServer server;
 
+  @BeforeEach
+  void start() {
+    server = TestServer.startAdjustable(root.resolve("old"));
+    server.awaitPersonalData();
+  }
+
   @Test
   void shouldQuarantineARestoreWithoutBeingAsked() throws Exception {
-    server = TestServer.start(root.resolve("old"));
-    server.awaitPersonalData();
     server.backUpTo(root.resolve("backup"));
     server.close();
 
@@ -49,7 +54,7 @@ class RestoreCommandsTest {
 
   @Test
   void shouldRestoreToBeforeGoingLiveOnlyIfTheLossIsAccepted() throws Exception {
-    startWithContinuousBackup();
+    startContinuousBackup();
     String until = "--until=" + Instant.ofEpochMilli(server.restorePoint());
     succeeded(server.post("/v1/real-workspace", "{\"endTrial\":true}"));
     server.closeWithBackup();
@@ -60,7 +65,7 @@ class RestoreCommandsTest {
 
   @Test
   void shouldRestoreBeforeDamageOnlyIfTheLossIsAccepted() throws Exception {
-    TestShop gala = startWithContinuousBackup();
+    TestShop gala = startContinuousBackup();
     String until = "--until=" + Instant.ofEpochMilli(server.restorePoint());
     for (int seat = 1; seat <= 3; seat++) {
       server.closeWithBackup();
@@ -88,7 +93,8 @@ class RestoreCommandsTest {
 
   @Test
   void shouldFailADrillOfAStaleBackupWithoutBeingAsked() throws Exception {
-    ServerConfig config = TestServer.config(root.resolve("old"));
+    server.close();
+    ServerConfig config = TestServer.config(root.resolve("data"));
     AdjustableTime past = new AdjustableTime(Instant.now().minus(Duration.ofDays(2)));
     server = TestServer.start(config.withNode(config.node().withTime(past)));
     server.awaitPersonalData();
@@ -102,6 +108,7 @@ class RestoreCommandsTest {
 
   @Test
   void shouldQuarantineARecoveryAndStartANewReceiptSeries() throws Exception {
+    server.close();
     Path data = root.resolve("data");
     String address = "127.0.0.1:" + FreePort.any();
     DataDirectory.initialise(data, NodeIdentity.founder(2));
@@ -133,9 +140,7 @@ class RestoreCommandsTest {
         .toString();
   }
 
-  private TestShop startWithContinuousBackup() throws IOException {
-    server = TestServer.startAdjustable(root.resolve("old"));
-    server.awaitPersonalData();
+  private TestShop startContinuousBackup() throws IOException {
     Files.createDirectory(root.resolve("backup"));
     server.server().startBackup(backupSettings(), "n1");
     return TestShop.open(server, "gala");

@@ -87,7 +87,7 @@ class BreakInRestoreTest {
     scene.send("POST", "/v1/real-workspace", "{\"endTrial\":true}");
     assertThat(logIn(member).json("mode")).isEqualTo("live");
 
-    scene.restore(true);
+    scene.restore(true, ClusterRestore.OnLoss.ACCEPT);
 
     assertThat(logIn(member).json("mode")).isEqualTo("test");
   }

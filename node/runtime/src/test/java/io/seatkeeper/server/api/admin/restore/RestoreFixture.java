@@ -10,6 +10,7 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore.OnLoss;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.http.TestBackups;
@@ -87,6 +88,11 @@ final class RestoreFixture implements AutoCloseable {
    * @param quarantined false to promote it at once
    */
   ClusterRestore.Report restore(boolean quarantined) throws IOException, InterruptedException {
+    return restore(quarantined, OnLoss.FAIL);
+  }
+
+  ClusterRestore.Report restore(boolean quarantined, OnLoss onLoss)
+      throws IOException, InterruptedException {
     if (restores == 0) {
       server.closeWithBackup();
     } else {
@@ -95,7 +101,13 @@ final class RestoreFixture implements AutoCloseable {
     String data = "restored-" + ++restores;
     RestorePoint source = RestorePoint.find(directory.resolve("backup"), point);
     ClusterRestore.Report report =
-        ClusterRestore.restore(source, SavedKeys.of(server), directory.resolve(data), time);
+        ClusterRestore.restore(
+            source,
+            SavedKeys.of(server),
+            directory.resolve(data),
+            time,
+            new LaterErasures(),
+            onLoss);
     server = server.joinedBy(config(data));
     server.awaitPersonalData();
     if (!quarantined) {
