@@ -4,6 +4,7 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.outcome.Outcome.Refused;
+import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.admin.reconciliation.EventChange;
@@ -90,6 +91,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     for (EventChange change : earlier.changes()) {
       announced = changes.add(change) ? change.applyTo(announced, earlier.later()) : announced;
     }
+    EventSale sale = event.sale().withEnded(false);
     stopSale(
         start,
         new LaterEventChanges(
@@ -97,7 +99,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
             restored,
             announced,
             cancellation == null ? earlier.cancellation() : cancellation,
-            event.sale().stopped() ? earlier.saleState() : event.sale().state().name()));
+            sale.stopped() ? earlier.saleState() : sale.state().name()));
   }
 
   private void stopSale(LocatedEvent start, LaterEventChanges changes) throws IOException {

@@ -2,7 +2,9 @@ package io.seatkeeper.server.api.admin.restore;
 
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 
+import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
@@ -167,7 +169,7 @@ record PendingEventChanges(
   /** After a failure here, the sale stays stopped until staff resume it. */
   private void resume(EventMetadata event, LaterEventChanges decided) throws InterruptedException {
     if (cancellations.find(event.workspace(), event.key()) != null) {
-      setSaleState(event, SaleState.CLOSED);
+      trySubmit(event, new SetSaleState(event.number(), SaleState.CLOSED));
       return;
     }
     Show current = eventDetails.get(event.workspace(), event.key()).record();
@@ -176,14 +178,23 @@ record PendingEventChanges(
       notifications.retractAbandonedChange(event);
     }
     String before = decided.saleState();
-    if (before != null) {
-      setSaleState(event, SaleState.valueOf(before));
+    if (before == null) {
+      return;
+    }
+    // A sale that its end time has closed takes no other state, but may reopen with a later date.
+    boolean ended = event.read((_, seen) -> seen.sale().mayReopen());
+    if (ended) {
+      trySubmit(event, new SetSaleEnded(event.number(), false));
+    }
+    trySubmit(event, new SetSaleState(event.number(), SaleState.valueOf(before)));
+    if (ended) {
+      trySubmit(event, new SetSaleEnded(event.number(), true));
     }
   }
 
-  /** The engine rejects this if the sale has closed meanwhile, and it then stays so. */
-  private void setSaleState(EventMetadata event, SaleState state) throws InterruptedException {
-    Request request = Request.unkeyed(new SetSaleState(event.number(), state));
+  /** If the engine rejects a state, the sale stays stopped. */
+  private void trySubmit(EventMetadata event, Command command) throws InterruptedException {
+    Request request = Request.unkeyed(command);
     var _ = allowRejection(() -> dispatcher.submit(event, _ -> request));
   }
 }

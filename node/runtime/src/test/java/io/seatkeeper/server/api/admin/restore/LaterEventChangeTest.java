@@ -10,6 +10,8 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -88,6 +90,30 @@ class LaterEventChangeTest {
 
     assertThat(scene.decide("apply").list("eventConflicts")).hasSize(1);
     assertThat(scene.get(scene.gala.path("/show")).body()).contains("2099-06-01");
+  }
+
+  @Test
+  void shouldSellAgainOnceAPostponementIsAppliedAfterTheOldSalesEnd() throws Exception {
+    Instant end = scene.server.time().instant().plus(Duration.ofDays(1));
+    JsonObject show = JsonObject.of("startsAt", FIRST, "saleEndsAt", end.toString());
+    scene.send("PUT", scene.gala.path("/show"), show.encode());
+    scene.markRestorePoint();
+    show.put("startsAt", POSTPONED).put("saleEndsAt", FIRST);
+    scene.send("PUT", scene.gala.path("/show"), show.encode());
+    scene.restore(false);
+    scene.server.advance(Duration.ofDays(2));
+    awaitSale("closed");
+
+    scene.decide("apply");
+
+    awaitSale("on-sale");
+  }
+
+  private void awaitSale(String state) {
+    scene.server.advanceUntil(
+        "the sale is " + state,
+        Duration.ofSeconds(1),
+        () -> state.equals(scene.get(scene.gala.path("/sale")).json("state")));
   }
 
   @Test
