@@ -75,6 +75,13 @@ public final class TicketTexts {
         .format(time.atZone(zone));
   }
 
+  /** Shorter than two dates in full, which would not fit on a ticket. */
+  public String formatSpan(Instant from, Instant to, ZoneId zone) {
+    DateTimeFormatter brief =
+        DateTimeFormatter.ofLocalizedPattern("yMMMEdjm").withLocale(locale).withZone(zone);
+    return brief.format(from) + " – " + brief.format(to);
+  }
+
   public String doorsOpenAt(Instant time, ZoneId zone) {
     String at =
         DateTimeFormatter.ofLocalizedTime(FormatStyle.SHORT)

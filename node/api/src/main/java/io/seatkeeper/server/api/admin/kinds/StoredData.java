@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.kinds;
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.api.admin.access.KeyEndpoints;
 import io.seatkeeper.server.api.admin.idempotency.IdempotencyCache;
+import io.seatkeeper.server.api.admin.imports.GuestRemovalStore;
 import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioConfigStore;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents;
@@ -36,6 +37,7 @@ import io.seatkeeper.server.api.shop.changes.WebhookStore;
 import io.seatkeeper.server.api.shop.checkout.AddressLimit;
 import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
 import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
+import io.seatkeeper.server.api.shop.mailguard.OrderAddressQuota;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.api.shop.mails.EventReminders;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
@@ -46,6 +48,7 @@ import io.seatkeeper.server.api.shop.receipts.ReceiptNumbers;
 import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts;
+import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp;
 import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
@@ -104,9 +107,11 @@ public final class StoredData {
               ResalePolicy.KIND,
               ScanStore.KIND,
               ImportedBarcodeStore.KIND,
+              GuestRemovalStore.KIND,
               PaymentMethods.KIND,
               EventReminders.OVERRIDES,
               EventMessages.MESSAGES,
+              PendingFollowUp.KIND,
               SeatsioConfigStore.KIND,
               SeatsioEvents.KIND,
               ScannerKeys.SERIES,
@@ -162,6 +167,7 @@ public final class StoredData {
               MailOutbox.UNSENT,
               UndeliveredMails.KIND,
               AddressLimit.KIND,
+              OrderAddressQuota.KIND,
               MarketingConsents.KIND,
               WaitingContacts.KIND,
               PromoCodeHolderStore.KIND,

@@ -71,6 +71,7 @@ public enum EventChange {
         current.access(),
         current.picture(),
         current.listed(),
-        times.saleEndsAt());
+        times.saleEndsAt(),
+        null);
   }
 }

@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.admin.restore;
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 
 import io.seatkeeper.core.command.Command;
-import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Request;
@@ -22,9 +21,11 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Rescheduling;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.problem.ProblemException;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,9 +43,15 @@ record PendingEventChanges(
     CommandDispatcher dispatcher,
     LaterSales laterSales,
     EventDetailsStore eventDetails,
+    EventRescheduler rescheduler,
     EventCancellationStore cancellations,
+    EventDeleter deleter,
     DeletedEventDocuments deletedDocuments,
     NotificationService notifications) {
+
+  /** The later times are complete, and whoever set them has already notified buyers or declined. */
+  private static final Rescheduling AS_ANNOUNCED =
+      new Rescheduling(List.of("doors", "end", "sales-end"), false, null);
 
   record Result(int decided, List<EventChangeConflict> conflicts) {}
 
@@ -118,16 +125,23 @@ record PendingEventChanges(
 
   private String apply(EventMetadata event, EventChange change, LaterEventChanges undecided)
       throws InterruptedException {
-    return switch (change) {
-      case DATE, VENUE -> changeDetails(event, change, undecided);
-      case CANCELLATION -> {
-        var _ =
-            cancellations.cancel(
-                event.workspace(), event.key(), Objects.requireNonNull(undecided.cancellation()));
-        yield "";
+    try {
+      return switch (change) {
+        case DATE, VENUE -> changeDetails(event, change, undecided);
+        case CANCELLATION -> {
+          var _ =
+              cancellations.cancel(
+                  event.workspace(), event.key(), Objects.requireNonNull(undecided.cancellation()));
+          yield "";
+        }
+        case DELETION -> delete(event);
+      };
+    } catch (ProblemException rejected) {
+      if (rejected.problem().status() >= 500) {
+        throw rejected;
       }
-      case DELETION -> delete(event);
-    };
+      return rejected.problem().detail();
+    }
   }
 
   private String changeDetails(EventMetadata event, EventChange change, LaterEventChanges undecided)
@@ -138,10 +152,8 @@ record PendingEventChanges(
           ? "The event's %s has been changed since the restore.".formatted(change.apiName())
           : "";
     }
-    Show changed = change.applyTo(current, undecided.later());
-    eventDetails
-        .documents()
-        .store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, changed);
+    var _ =
+        rescheduler.change(event, show -> change.applyTo(show, undecided.later()), AS_ANNOUNCED);
     return "";
   }
 
@@ -154,16 +166,9 @@ record PendingEventChanges(
                     || sale.places().stream().anyMatch(place -> place.event() == event.number()))) {
       return "Apply or discard the event's later sales first.";
     }
-    try {
-      deletedDocuments.requireDeletable(event);
-      var _ = new EventDeleter(dispatcher).delete(event, true);
-      return "";
-    } catch (ProblemException refused) {
-      if (refused.problem().status() != 409) {
-        throw refused;
-      }
-      return refused.problem().detail();
-    }
+    deletedDocuments.requireDeletable(event);
+    var _ = deleter.delete(event, true);
+    return "";
   }
 
   /** After a failure here, the sale stays stopped until staff resume it. */

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
+import io.seatkeeper.server.api.admin.events.EventDeleter;
 import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
 import io.seatkeeper.server.api.admin.reconciliation.StoppedSaleGuard;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
@@ -14,6 +15,7 @@ import io.seatkeeper.server.api.shop.mails.AbandonedMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.resale.DiscardedTransfers;
+import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
 import io.seatkeeper.server.payment.PaymentProcessor;
 
@@ -28,7 +30,9 @@ public final class RestoreFeature extends ApiFeature {
       AbandonedMails abandonedMails,
       DiscardedTransfers transfers,
       EventDetailsStore eventDetails,
+      EventRescheduler rescheduler,
       EventCancellationStore cancellations,
+      EventDeleter deleter,
       DeletedEventDocuments deletedDocuments) {
     Restores restores = context.restores();
     DocumentStore<LaterEventChanges> undecided = context.stores().of(LaterEventChanges.KIND);
@@ -40,7 +44,9 @@ public final class RestoreFeature extends ApiFeature {
             context.dispatcher(),
             restores.laterSales(),
             eventDetails,
+            rescheduler,
             cancellations,
+            deleter,
             deletedDocuments,
             notifications);
     addRoutes(

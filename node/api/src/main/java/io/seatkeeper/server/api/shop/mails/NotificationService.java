@@ -258,6 +258,11 @@ public final class NotificationService {
     return told.size() + holders.size();
   }
 
+  /** Emails an edition of an event's details to everybody whom it concerns, once. */
+  public void announceChange(EventMetadata event, long edition) throws InterruptedException {
+    var _ = queueForEvent(event, CHANGED, edition, _ -> true);
+  }
+
   /** Sends an event's details again if its buyers were told of a change that a restore undid. */
   public void retractAbandonedChange(EventMetadata event) throws InterruptedException {
     Predicate<Buyer> misinformed =

@@ -148,6 +148,15 @@ public final class OrderOperations {
             new ExtendReservation(event, reference, payment.originalDeadlineMillis(), untilMillis));
   }
 
+  /** Moves a reservation's current payment deadline, in either direction. */
+  public Reply moveDeadline(LoadedOrder order, long currentMillis, long untilMillis)
+      throws InterruptedException {
+    return submitStep(
+        order,
+        null,
+        (event, reference) -> new ExtendReservation(event, reference, currentMillis, untilMillis));
+  }
+
   /** Ends an order; money that was taken becomes due. */
   public Reply cancel(LoadedOrder order, @Nullable RequestKey key) throws InterruptedException {
     return submitStep(order, key, CancelOrder::new);
@@ -274,6 +283,17 @@ public final class OrderOperations {
         ? cancel(order, null)
         : correct(
             order, new CorrectionSpec(seen.corrections().count(), places, List.of(), 0, 0), null);
+  }
+
+  /** Exchanges tickets of a free order for others that are free too. */
+  public Reply exchangeFreeTickets(
+      LoadedOrder order, List<OrderItem> returned, List<OrderItem> taken)
+      throws InterruptedException {
+    List<NewPlace> places = taken.stream().map(item -> new NewPlace(item, 0)).toList();
+    return correct(
+        order,
+        new CorrectionSpec(order.order().corrections().count(), returned, places, 0, 0),
+        null);
   }
 
   /** Removes or exchanges places, or lowers the price. */

@@ -101,6 +101,7 @@ public final class ResaleFeature extends ApiFeature {
             disputes,
             context.restores().laterSales(),
             notifications,
+            mailGuard,
             details);
     discardedTransfers = new DiscardedTransfers(context.personalData(), transfers);
     recipients =
@@ -113,6 +114,7 @@ public final class ResaleFeature extends ApiFeature {
         new RecipientEmails(
             new TicketRecipientStore(context.personalData()), transfers, messages, texts));
     contactMails.addAudience(recipients);
+    contactMails.addAudience(new WaitingFans(lists, contacts, context.time()));
     addRoutes(
         new ResaleSettingsEndpoints(
                 context.catalogue(), context.mail(), context.events(), resalePolicy, lists)
