@@ -337,7 +337,13 @@ final class FeatureGraph {
             orders.paymentOrders(),
             orders.paymentProcessor(),
             mails.notifications(),
-            mails.abandonedMails()));
+            mails.abandonedMails(),
+            resale.discardedTransfers(),
+            details.eventDetails(),
+            rescheduling.rescheduler(),
+            details.cancellations(),
+            events.deleter(),
+            events.deletedDocuments()));
     StaffFeature staff =
         register(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
     signingKeys = register(new SigningKeysFeature(context, keys, cells.replicator()));

@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.server.api.admin.access.KeyEndpoints;
 import io.seatkeeper.server.api.admin.idempotency.IdempotencyCache;
 import io.seatkeeper.server.api.admin.imports.GuestRemovalStore;
+import io.seatkeeper.server.api.admin.reconciliation.LaterEventChanges;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioConfigStore;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioEvents;
 import io.seatkeeper.server.api.admin.setup.GoLiveEndpoint;
@@ -145,6 +146,7 @@ public final class StoredData {
               BuyerSecrets.KIND,
               IdempotencyCache.KIND,
               LaterSales.KIND,
+              LaterEventChanges.KIND,
               RestoreRecord.KIND,
               LaterSales.MOVED,
               MovedReceipts.SELLERS,

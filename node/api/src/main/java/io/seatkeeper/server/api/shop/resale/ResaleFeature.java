@@ -30,6 +30,7 @@ import java.util.List;
 /** The routes, emails and task of waiting lists, returns and transfers. */
 public final class ResaleFeature extends ApiFeature {
   private final RecipientNotifications recipients;
+  private final DiscardedTransfers discardedTransfers;
 
   public ResaleFeature(
       ApiContext context,
@@ -102,6 +103,7 @@ public final class ResaleFeature extends ApiFeature {
             notifications,
             mailGuard,
             details);
+    discardedTransfers = new DiscardedTransfers(context.personalData(), transfers);
     recipients =
         new RecipientNotifications(
             context.personalData(), transfers, retention, cancellations, context.time());
@@ -146,6 +148,10 @@ public final class ResaleFeature extends ApiFeature {
                 retention,
                 () -> List.of(context.mail().isEnabled(), context.pageSale().test(Mode.LIVE)))
             ::start);
+  }
+
+  public DiscardedTransfers discardedTransfers() {
+    return discardedTransfers;
   }
 
   public void resendTickets(OrderService.LoadedOrder order) throws InterruptedException {

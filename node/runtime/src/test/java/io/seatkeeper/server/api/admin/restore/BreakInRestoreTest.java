@@ -87,7 +87,7 @@ class BreakInRestoreTest {
     scene.send("POST", "/v1/real-workspace", "{\"endTrial\":true}");
     assertThat(logIn(member).json("mode")).isEqualTo("live");
 
-    scene.restore(true);
+    scene.restore(true, ClusterRestore.OnLoss.ACCEPT);
 
     assertThat(logIn(member).json("mode")).isEqualTo("test");
   }
@@ -118,6 +118,21 @@ class BreakInRestoreTest {
     assertThat(Stream.of(earlier, later, scannerCode("Side")))
         .map(code -> scene.server.post("/v1/door", JsonObject.of("pass", code).encode()).status())
         .containsExactly(200, 403, 200);
+  }
+
+  @Test
+  void shouldEndALaterScannerCodeThatTheRecordOfIssuedCodesHasDropped() throws Exception {
+    scene.markRestorePoint();
+    Object first = scannerCode("Side");
+    for (int more = 0; more < 1_000; more++) {
+      scannerCode("Door " + more);
+    }
+
+    scene.restore(true);
+
+    assertThat(Stream.of(first, scannerCode("Side")))
+        .map(code -> scene.server.post("/v1/door", JsonObject.of("pass", code).encode()).status())
+        .containsExactly(403, 200);
   }
 
   private Object scannerCode(String entrance) {

@@ -10,8 +10,10 @@ import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore.OnLoss;
 import io.seatkeeper.server.http.SavedKeys;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.http.TestBackups;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -80,8 +82,17 @@ final class RestoreFixture implements AutoCloseable {
     point = wallMillis;
   }
 
-  /** Stops the node, and starts one that is restored to the mark. */
+  /**
+   * Stops the node, and starts one that is restored to the mark.
+   *
+   * @param quarantined false to promote it at once
+   */
   ClusterRestore.Report restore(boolean quarantined) throws IOException, InterruptedException {
+    return restore(quarantined, OnLoss.FAIL);
+  }
+
+  ClusterRestore.Report restore(boolean quarantined, OnLoss onLoss)
+      throws IOException, InterruptedException {
     if (restores == 0) {
       server.closeWithBackup();
     } else {
@@ -91,9 +102,17 @@ final class RestoreFixture implements AutoCloseable {
     RestorePoint source = RestorePoint.find(directory.resolve("backup"), point);
     ClusterRestore.Report report =
         ClusterRestore.restore(
-            source, SavedKeys.of(server), directory.resolve(data), quarantined, time);
+            source,
+            SavedKeys.of(server),
+            directory.resolve(data),
+            time,
+            new LaterErasures(),
+            onLoss);
     server = server.joinedBy(config(data));
     server.awaitPersonalData();
+    if (!quarantined) {
+      TestBackups.promote(server);
+    }
     gala = gala.on(server);
     return report;
   }
