@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -60,6 +61,40 @@ class BoxOfficeRestoreTest {
           .contains(orders.subList(1, 3))
           .doesNotContain(orders.getFirst());
       assertThat(server.get("/v1/restore")).contains("\"quarantined\":false");
+      owner.assertContent();
+    }
+  }
+
+  @Test
+  void shouldDecideEachLaterChangeOfAnEvent() throws Exception {
+    try (Chromium chromium = new Chromium();
+        RunningServer server = new RunningServer(folder.resolve("house"), Mode.TEST);
+        BoxOfficeClerk owner = new BoxOfficeClerk(chromium.launch(), Look.PHONE, server)) {
+      SmallShow show = new SmallShow(server, "gala");
+      show.putOnSale();
+      String details = "{'startsAt':'2099-05-%sT19:00:00Z','timeZone':'UTC','place':{'name':'%s'}}";
+      server.put(show.path("/show"), details.formatted("01", "Old Hall"));
+      server.restoreToBefore(
+          () -> server.put(show.path("/show"), details.formatted("08", "New Hall")),
+          folder.resolve("backups"));
+
+      owner.logIn();
+      owner.click("#restore-notice a");
+      owner.awaitText("New date · A small show");
+      owner.awaitText("Old Hall → New Hall");
+      owner.checkLayout("office-restore-event-changes-phone");
+      owner.find("#event-changes .apply").first().click();
+      owner.awaitText("Apply “New date” to A small show");
+      owner.click("#confirm");
+      owner.awaitText("Changes decided: 1.");
+      owner.click("#event-changes .discard");
+      owner.click("#confirm");
+      owner
+          .find("#event-changes")
+          .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+
+      assertThat(server.get(show.path("/show"))).contains("2099-05-08", "Old Hall");
+      assertThat(server.get(show.path("/sale"))).contains("\"on-sale\"");
       owner.assertContent();
     }
   }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.reconciliation;
 
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SetSaleState;
+import io.seatkeeper.core.command.Command.StopSale;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
@@ -13,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the sale of an event stopped while it has undecided changes. Every change of the sale's
- * state would end the stop, even a pause.
+ * state would end the stop, even a pause. Another stop would end with the last decision, unknown to
+ * whoever asked for it.
  */
 public record StoppedSaleGuard(DocumentStore<LaterEventChanges> undecided)
     implements CommandDispatcher.BeforeCommand {
@@ -22,17 +24,23 @@ public record StoppedSaleGuard(DocumentStore<LaterEventChanges> undecided)
 
   @Override
   public @Nullable Refused intercept(Shard shard, Command command) {
-    if (command instanceof SetSaleState change) {
-      EventName event = shard.read(view -> nameIfStopped(view.event(change.event())));
-      if (event != null && !undecided.getResident(event.workspace, event.key).pending().isEmpty()) {
-        throw Problem.of(
-                ProblemCode.EVENT_CHANGE_PENDING,
-                "Event %s changed after the restore point. Apply or discard that first, in the box office or with 'admin reconcile'."
-                    .formatted(event.key))
-            .toException();
-      }
+    switch (command) {
+      case SetSaleState change -> requireDecided(shard, change.event());
+      case StopSale stop -> requireDecided(shard, stop.event());
+      default -> {}
     }
     return null;
+  }
+
+  private void requireDecided(Shard shard, int number) {
+    EventName event = shard.read(view -> nameIfStopped(view.event(number)));
+    if (event != null && !undecided.getResident(event.workspace, event.key).pending().isEmpty()) {
+      throw Problem.of(
+              ProblemCode.EVENT_CHANGE_PENDING,
+              "Event %s changed after the restore point. Apply or discard that first, in the box office or with 'admin reconcile'."
+                  .formatted(event.key))
+          .toException();
+    }
   }
 
   private static @Nullable EventName nameIfStopped(@Nullable EventView event) {

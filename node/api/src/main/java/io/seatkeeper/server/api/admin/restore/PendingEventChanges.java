@@ -27,11 +27,14 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.problem.ProblemException;
+import io.seatkeeper.server.ticketing.run.RunKeys;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the changes of events that followed a restore point, and resumes their sales. A decision
@@ -49,9 +52,8 @@ record PendingEventChanges(
     DeletedEventDocuments deletedDocuments,
     NotificationService notifications) {
 
-  /** The later times are complete, and whoever set them has already notified buyers or declined. */
-  private static final Rescheduling AS_ANNOUNCED =
-      new Rescheduling(List.of("doors", "end", "sales-end"), false, null);
+  /** The later times are complete, so none of them moves with the start. */
+  private static final List<String> KEPT_TIMES = List.of("doors", "end", "sales-end");
 
   record Result(int decided, List<EventChangeConflict> conflicts) {}
 
@@ -80,11 +82,13 @@ record PendingEventChanges(
       throws InterruptedException {
     int decided = 0;
     List<EventChangeConflict> conflicts = new ArrayList<>();
-    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
+    List<Versioned<LaterEventChanges>> all = List.copyOf(store.list(workspace).values());
+    for (Versioned<LaterEventChanges> stored : all) {
       String key = stored.name();
       for (EventChange change : stored.record().changes()) {
         if (chosen.test(key, change)) {
-          String conflict = decide(workspace, key, change, apply);
+          String conflict =
+              decide(workspace, key, change, apply, takesVacatedTime(stored, all, chosen));
           if (conflict.isEmpty()) {
             decided++;
           } else {
@@ -96,8 +100,35 @@ record PendingEventChanges(
     return new Result(decided, conflicts);
   }
 
+  /**
+   * Whether another date of the run leaves the later start in the same decision, as when a whole
+   * run was postponed or two dates were swapped.
+   */
+  private static boolean takesVacatedTime(
+      Versioned<LaterEventChanges> date,
+      List<Versioned<LaterEventChanges>> all,
+      BiPredicate<String, EventChange> chosen) {
+    Instant wanted = startOf(date.record().later());
+    return wanted != null
+        && all.stream()
+            .filter(other -> wanted.equals(startOf(other.record().restored())))
+            .filter(other -> !wanted.equals(startOf(other.record().later())))
+            .filter(other -> other.record().changes().contains(EventChange.DATE))
+            .map(Versioned::name)
+            .anyMatch(
+                key ->
+                    RunKeys.of(key).equals(RunKeys.of(date.name()))
+                        && chosen.test(key, EventChange.DATE));
+  }
+
+  private static @Nullable Instant startOf(Show show) {
+    String start = show.startsAt();
+    return start == null ? null : Instant.parse(start);
+  }
+
   /** Returns why the change stays pending; empty if it does not. */
-  private String decide(String workspace, String key, EventChange change, boolean apply)
+  private String decide(
+      String workspace, String key, EventChange change, boolean apply, boolean allowSameTime)
       throws InterruptedException {
     EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), key);
     if (event == null) {
@@ -106,7 +137,7 @@ record PendingEventChanges(
       return "";
     }
     LaterEventChanges undecided = store.get(workspace, key).record();
-    String conflict = apply ? apply(event, change, undecided) : "";
+    String conflict = apply ? apply(event, change, undecided, allowSameTime) : "";
     if (!conflict.isEmpty()) {
       return conflict;
     }
@@ -123,11 +154,12 @@ record PendingEventChanges(
     return "";
   }
 
-  private String apply(EventMetadata event, EventChange change, LaterEventChanges undecided)
+  private String apply(
+      EventMetadata event, EventChange change, LaterEventChanges undecided, boolean allowSameTime)
       throws InterruptedException {
     try {
       return switch (change) {
-        case DATE, VENUE -> changeDetails(event, change, undecided);
+        case DATE, VENUE -> changeDetails(event, change, undecided, allowSameTime);
         case CANCELLATION -> {
           var _ =
               cancellations.cancel(
@@ -144,7 +176,8 @@ record PendingEventChanges(
     }
   }
 
-  private String changeDetails(EventMetadata event, EventChange change, LaterEventChanges undecided)
+  private String changeDetails(
+      EventMetadata event, EventChange change, LaterEventChanges undecided, boolean allowSameTime)
       throws InterruptedException {
     Show current = eventDetails.get(event.workspace(), event.key()).record();
     if (change.separates(current, undecided.restored())) {
@@ -152,8 +185,9 @@ record PendingEventChanges(
           ? "The event's %s has been changed since the restore.".formatted(change.apiName())
           : "";
     }
-    var _ =
-        rescheduler.change(event, show -> change.applyTo(show, undecided.later()), AS_ANNOUNCED);
+    // Whoever made the change has already notified buyers or declined.
+    Rescheduling asAnnounced = new Rescheduling(KEPT_TIMES, false, allowSameTime);
+    var _ = rescheduler.change(event, show -> change.applyTo(show, undecided.later()), asAnnounced);
     return "";
   }
 

@@ -82,6 +82,68 @@ class LaterEventChangeTest {
   }
 
   @Test
+  void shouldApplyThePostponementOfARunWhoseDatesTakeEachOthersTimes() throws Exception {
+    String second = addDate(scene.gala.path(""), POSTPONED);
+    scene.markRestorePoint();
+    JsonObject last =
+        JsonObject.of(
+            "startsAt",
+            "2099-05-15T19:00:00Z",
+            "timeZone",
+            "UTC",
+            "place",
+            JsonObject.of("name", "Old Hall"));
+    scene.send("PUT", second + "/show", last.encode());
+    announce(POSTPONED, "Old Hall");
+    scene.restore(false);
+    JsonObject alone = JsonObject.of("decision", "apply", "event", "gala");
+    assertThat(
+            scene
+                .send("POST", "/v1/restore/reconciliations", alone.encode())
+                .list("eventConflicts"))
+        .hasSize(1);
+
+    assertThat(scene.decide("apply").number("pending")).isZero();
+
+    assertThat(scene.get(scene.gala.path("/show")).body()).contains(POSTPONED);
+  }
+
+  @Test
+  void shouldKeepADraftWithAPendingChangeAndItsCopyOffSale() throws Exception {
+    String draft = addDate(scene.gala.path(""), POSTPONED);
+    scene.markRestorePoint();
+    scene.send("PUT", draft + "/calling-off", "{}");
+    scene.restore(false);
+
+    String copy = addDate(draft, "2099-05-15T19:00:00Z");
+    assertThat(scene.get(copy + "/sale").json("state")).isEqualTo("draft");
+    scene.send("POST", scene.gala.path("/run/opening"), "{}");
+    assertThat(scene.get(draft + "/sale").json("state")).isEqualTo("draft");
+    scene.decide("discard");
+
+    assertThat(scene.get(draft + "/sale").json())
+        .containsEntry("state", "draft")
+        .containsEntry("stopped", false);
+  }
+
+  /** Returns the path of a copy that is a draft. */
+  private String addDate(String original, String starts) {
+    JsonObject body = JsonObject.of("dates", List.of(JsonObject.of("startsAt", starts)));
+    scene.send("POST", original + "/copies", body.encode());
+    return "/v1/events/gala-" + starts.substring(0, "2099-05-01".length());
+  }
+
+  @Test
+  void shouldNotAcceptAStopThatTheDecisionWouldEnd() throws Exception {
+    scene.markRestorePoint();
+    announce(POSTPONED, "Old Hall");
+    scene.restore(true);
+
+    assertThat(scene.server.put(scene.gala.path("/sale/state"), "{\"state\":\"stopped\"}").code())
+        .isEqualTo("EVENT_CHANGE_PENDING");
+  }
+
+  @Test
   void shouldNotOverwriteADateThatWasSetAfterTheRestore() throws Exception {
     scene.markRestorePoint();
     announce(POSTPONED, "Old Hall");
