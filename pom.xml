@@ -55,48 +55,49 @@
     <seatkeeper.jdk.bin />
     <seatkeeper.jdk.use-own>Never</seatkeeper.jdk.use-own>
 
-    <agrona.version>2.6.0</agrona.version>
-    <archunit.version>1.5.0</archunit.version>
+    <agrona.version>2.7.2</agrona.version>
+    <archunit.version>1.5.1</archunit.version>
     <axe-core.version>4.11.3</axe-core.version>
     <assertj.version>3.27.7</assertj.version>
     <avaje-jsonb.version>3.11</avaje-jsonb.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <!-- The last that brings every model: Kubernetes', the Prometheus operator's, cert-manager's. -->
-    <fabric8.version>7.5.2</fabric8.version>
-    <closure-compiler.version>v20250820</closure-compiler.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <fabric8.version>8.0.0</fabric8.version>
+    <closure-compiler.version>v20261118</closure-compiler.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <fastcsv.version>4.0.0</fastcsv.version>
-    <stripe.version>31.1.0</stripe.version>
-    <fastexcel.version>0.19.0</fastexcel.version>
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <!-- The last whose API version takes payment_method_types. Shops' own checkouts send the same list from the browser. -->
+    <stripe.version>33.3.0</stripe.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- The JSON parser that Vert.x brings. -->
-    <jackson-core.version>2.21.6</jackson-core.version>
+    <jackson-core.version>2.21.9</jackson-core.version>
     <hcl4j.version>0.9.8</hcl4j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
-    <json-schema-validator.version>2.0.8</json-schema-validator.version>
+    <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jazzer.version>0.30.0</jazzer.version>
     <junit.version>6.1.3</junit.version>
-    <kubernetes-client.version>27.0.0</kubernetes-client.version>
-    <logback.version>1.5.38</logback.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <!-- The one that Vert.x brings. -->
-    <netty.version>4.2.20.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <!-- Tests read with it what a collector would. -->
     <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
     <picocli.version>4.7.7</picocli.version>
-    <playwright.version>1.62.0</playwright.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <playwright.version>1.66.1</playwright.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <slf4j.version>2.0.18</slf4j.version>
-    <snakeyaml-engine.version>3.1</snakeyaml-engine.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
-    <surefire.version>3.5.4</surefire.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
+    <surefire.version>3.7.0</surefire.version>
     <teavm.version>0.16.0</teavm.version>
-    <vertx.version>5.2.3</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
+    <vertx-mail.version>5.2.3</vertx-mail.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <acme4j.version>4.0.0</acme4j.version>
     <jagged.version>1.0.0</jagged.version>
@@ -105,12 +106,12 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <!-- The last one that TeaVM compiles for the door's page. -->
     <zxing.version>3.4.1</zxing.version>
-    <greenmail.version>2.1.13</greenmail.version>
+    <greenmail.version>2.1.19</greenmail.version>
 
     <webjars.lit.version>3.3.2</webjars.lit.version>
     <webjars.lit-element.version>4.2.2</webjars.lit-element.version>
     <webjars.lit-html.version>3.3.2</webjars.lit-html.version>
-    <webjars.pdfjs-dist.version>4.10.38</webjars.pdfjs-dist.version>
+    <webjars.pdfjs-dist.version>6.0.227</webjars.pdfjs-dist.version>
     <webjars.reactive-element.version>2.1.2</webjars.reactive-element.version>
     <webjars.ssr-dom-shim.version>1.5.1</webjars.ssr-dom-shim.version>
     <webjars.trusted-types.version>2.0.7</webjars.trusted-types.version>
@@ -405,7 +406,7 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-mail-client</artifactId>
-        <version>${vertx.version}</version>
+        <version>${vertx-mail.version}</version>
       </dependency>
       <dependency>
         <groupId>org.shredzone.acme4j</groupId>
@@ -738,47 +739,47 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.0</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <executions>
             <execution>
               <id>default-compile</id>
@@ -800,7 +801,8 @@
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J-Xmn400m</arg>
               <arg>-J-Xms1g</arg>
-              <arg>-Xlint:all,-processing,-serial,-classfile</arg>
+              <!-- The switches that protoc generates fall through. Error Prone checks ours. -->
+              <arg>-Xlint:all,-processing,-serial,-classfile,-fallthrough</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -862,11 +864,32 @@
     </pluginManagement>
 
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>require-maven</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Maven itself may run on an older JDK: everything that compiles or runs our code uses a JDK 25 found here. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <id>select-jdk</id>

@@ -5,11 +5,16 @@ program=$0
 # shellcheck source=.mvn/build.sh
 . .mvn/build.sh
 
+require_node() {
+  local version
+  version=$(node --print 'parseInt(process.versions.node)' 2>/dev/null || echo 0)
+  ((version >= 26)) || die "needs Node.js 26 or newer on the PATH"
+}
+
 # Installs the programs that integration tests use. From then on a test whose program is missing fails instead of being skipped.
 install_programs() {
   packages=(chromium-headless-shell chromium fonts-dejavu-core util-linux iproute2 nftables faketime haproxy nginx systemd
     bubblewrap curl git prometheus prometheus-alertmanager podman runc postgresql redis-server pebble shellcheck)
-  command -v npm >/dev/null || packages+=(npm)
 
   missing=()
   for package in "${packages[@]}"; do
@@ -43,6 +48,7 @@ install_from_conda() {
 
 # Becomes one of the programs in .ci/lib, with everything that it needs.
 start() {
+  require_node
   install_programs
 
   # On this JDK, Maven compiles without forking.

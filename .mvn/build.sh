@@ -59,7 +59,7 @@ show_progress() {
 run_maven() {
   maven_log=$1 reason=$2
   shift 2
-  command -v mvn >/dev/null || die "needs Maven 3.8 or newer to build ($reason): no mvn on the PATH. Install it (Debian: apt install maven)."
+  command -v mvn >/dev/null || die "needs Maven 3.10 or newer to build ($reason): no mvn on the PATH. Get it from maven.apache.org."
   rm -f "$maven_log.failed"
   {
     (cd "${root:?}" && JAVA_HOME="$jdk" JAVA25_HOME="$jdk" mvn -B "-Dseatkeeper.jdk=[$jdk_version,$((jdk_version + 1)))" "$@" 2>&1) ||

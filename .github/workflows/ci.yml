@@ -51,11 +51,19 @@ jobs:
       # The oldest version that the manual allows.
       - uses: actions/setup-node@v7
         with:
-          node-version: '20'
+          node-version: '26'
 
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+
+      # Debian's Maven is too old for the build, but can fetch a newer one.
+      - name: Install Maven
+        working-directory: /tmp
+        run: |
+          mvn -B -q dependency:copy -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory=.
+          tar -xzf apache-maven-3.10.3-bin.tar.gz -C /opt
+          echo /opt/apache-maven-3.10.3/bin >>"$GITHUB_PATH"
 
       # The cache of setup-java looks under $HOME, which in a container job is not the home directory that Maven uses.
       - uses: actions/cache@v6

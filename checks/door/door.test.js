@@ -1,10 +1,9 @@
 // What a scanner keeps and whom it admits, without a browser.
 import assert from 'node:assert/strict';
 import { generateKeyPairSync, sign } from 'node:crypto';
-import { register } from 'node:module';
 import { test } from 'node:test';
+import '../purchase/one-folder.js';
 
-register('../purchase/one-folder.js', import.meta.url);
 globalThis[Symbol.for('seatkeeper.texts')] = { language: 'en', parts: {} };
 
 const { DoorDesk } = await import('/page/door-desk.js');

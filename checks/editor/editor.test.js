@@ -1,9 +1,7 @@
 // The chart editor's geometry, without a browser.
 import assert from 'node:assert/strict';
-import { register } from 'node:module';
 import { test } from 'node:test';
-
-register('../purchase/one-folder.js', import.meta.url);
+import '../purchase/one-folder.js';
 
 const { blockHandles, dragBlockHandle } = await import('/page/block-handles.js');
 const { isAsPlanned, rowsOf } = await import('/page/block-plan.js');

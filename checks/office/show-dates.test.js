@@ -1,9 +1,7 @@
 // Times of the day as organisers type them.
 import assert from 'node:assert/strict';
-import { register } from 'node:module';
 import { test } from 'node:test';
-
-register('../purchase/one-folder.js', import.meta.url);
+import '../purchase/one-folder.js';
 
 const { exactInstant, shiftLocal, timesOf } = await import('/page/show-dates.js');
 

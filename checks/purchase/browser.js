@@ -1,10 +1,8 @@
 // A browser without pages: tabs with their storages, a network that can fail, and a clock that a test moves.
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { readFileSync } from 'node:fs';
-import { register } from 'node:module';
 import { CHART, EVENT } from './pretended-node.js';
-
-register('./one-folder.js', import.meta.url);
+import './one-folder.js';
 
 const english = JSON.parse(readFileSync(new URL('../../web/pages/src/main/resources/page/text/languages/en.json', import.meta.url), 'utf8'));
 const parts = {};

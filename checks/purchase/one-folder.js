@@ -1,11 +1,14 @@
 // Lets Node.js find the pages' modules as a browser does: all in one folder.
 import { readdirSync } from 'node:fs';
+import { registerHooks } from 'node:module';
 import { basename } from 'node:path';
 
 const PAGE = new URL('../../web/pages/src/main/resources/page/', import.meta.url);
 const files = new Map(readdirSync(PAGE, { recursive: true }).map((file) => [basename(file), new URL(file, PAGE).href]));
 
-export function resolve(name, context, next) {
+registerHooks({ resolve });
+
+function resolve(name, context, next) {
   const own = name.startsWith('/page/') || context.parentURL?.startsWith(PAGE.href);
   return own ? { url: files.get(basename(name)), format: 'module', shortCircuit: true } : next(name, context);
 }

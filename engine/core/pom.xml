@@ -52,7 +52,7 @@
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protoc>${protobuf.version}</protoc>
           <failOnMissingSources>false</failOnMissingSources>
           <failOnMissingTargets>false</failOnMissingTargets>
         </configuration>
@@ -103,7 +103,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.15</version>
+            <version>0.8.16</version>
             <configuration>
               <propertyName>seatkeeper.coverage.agent</propertyName>
               <append>false</append>
@@ -198,7 +198,7 @@
               <dependency>
                 <groupId>org.pitest</groupId>
                 <artifactId>pitest-command-line</artifactId>
-                <version>1.30.2</version>
+                <version>1.31.0</version>
               </dependency>
               <dependency>
                 <groupId>org.pitest</groupId>

@@ -86,7 +86,7 @@
             </goals>
             <configuration>
               <includeArtifactIds>pdfjs-dist</includeArtifactIds>
-              <includes>META-INF/maven/**,**/${webjars.pdfjs-dist.version}/LICENSE,**/legacy/build/pdf.min.mjs,**/legacy/build/pdf.worker.min.mjs</includes>
+              <includes>META-INF/maven/**,**/${webjars.pdfjs-dist.version}/LICENSE,**/legacy/build/pdf.min.mjs,**/legacy/build/pdf.worker.min.mjs,**/wasm/*_nowasm_fallback.js,**/wasm/LICENSE_*JBIG2,**/wasm/LICENSE_*OPENJPEG</includes>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
             </configuration>
           </execution>

@@ -4,6 +4,8 @@ import { MOST_PIXELS } from './trace-picture.js';
 /** Read with the page's import map, and only when somebody chooses a PDF: it is larger than the rest of the box office. */
 const READER = 'pdfjs-dist';
 const WORKER = 'pdfjs-dist/legacy/build/pdf.worker.min.mjs';
+/** One of the decoders of scanned pages, which lie in one folder. */
+const DECODER = 'pdfjs-dist/wasm/jbig2_nowasm_fallback.js';
 const MOST_SIDE = 16_000;
 const MEGABYTE = 1_000_000;
 export const MOST_MEGABYTES = 100;
@@ -34,8 +36,8 @@ export class PdfPlan {
     const data = await file.arrayBuffer();
     const reader = await import(READER).catch(() => { throw new NoPlan('noReader'); });
     reader.GlobalWorkerOptions.workerSrc = import.meta.resolve(WORKER);
-    // The page's policy allows no code that is made of text.
-    const task = reader.getDocument({ data, isEvalSupported: false, verbosity: 0 });
+    // The page's policy allows no WebAssembly.
+    const task = reader.getDocument({ data, useWasm: false, wasmUrl: new URL('.', import.meta.resolve(DECODER)).href, verbosity: 0 });
     try {
       return new PdfPlan(task, await task.promise);
     } catch (error) {
@@ -59,7 +61,7 @@ export class PdfPlan {
       scale /= 1.5;
       canvasContext = sized(canvas, width * scale, height * scale);
     }
-    await page.render({ canvasContext, viewport: page.getViewport({ scale }) }).promise;
+    await page.render({ canvas, canvasContext, viewport: page.getViewport({ scale }) }).promise;
     page.cleanup();
   }
 

@@ -3,6 +3,7 @@ package io.seatkeeper.server.sheets;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.seatkeeper.server.cells.EncodingDetector;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
@@ -162,12 +163,14 @@ final class DelimitedTextReader {
     return false;
   }
 
+  /** People write cells such as {@code "Bobby" Smith}, which only a deprecated option accepts. */
+  @SuppressWarnings("removal")
   private static CsvReader<CsvRecord> reader(String text, char separator) {
     return CsvReader.builder()
         .fieldSeparator(separator)
         .skipEmptyLines(true)
-        .allowExtraFields(true)
-        .allowMissingFields(true)
+        .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+        .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
         .allowExtraCharsAfterClosingQuote(true)
         .maxBufferSize(MAX_RECORD_LENGTH)
         .ofCsvRecord(text);

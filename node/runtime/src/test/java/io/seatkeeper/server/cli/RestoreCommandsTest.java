@@ -122,9 +122,10 @@ class RestoreCommandsTest {
     String receipt = receipt(gala, earlier);
     server.close();
     String cluster =
-        "node: {name: n1}\ncluster: {address: '%s', seeds: ['%1$s'], plain-text: true}";
+        "node: {name: n1}\ncluster: {address: '%s', seeds: ['%1$s'], plain-text: true}"
+            .formatted(address);
 
-    run(new RecoverCommand(), configOption(data, cluster.formatted(address)), "--accept-loss");
+    run(new RecoverCommand(), configOption(data, cluster), "--accept-loss");
 
     server = server.joinedBy(config);
     assertThat(server.post("/v1/hold-tokens", "{}").code()).isEqualTo("QUARANTINED");

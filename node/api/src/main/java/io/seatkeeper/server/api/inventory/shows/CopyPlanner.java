@@ -30,6 +30,8 @@ public record CopyPlanner(EventDirectory events, EventDetailsStore eventDetails,
       DateTimeFormatter.ofPattern("yyyy-MM-dd-HHmm", Locale.ROOT);
 
   /**
+   * A date of a request with the key of its event.
+   *
    * @param exists whether the event with this key was there before the request
    */
   public record PlannedDate(String key, Instant starts, boolean exists) {}

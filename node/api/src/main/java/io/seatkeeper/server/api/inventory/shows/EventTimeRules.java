@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * the other details of an event from an earlier release can still be edited.
  */
 public final class EventTimeRules {
-  private static final Duration MAX_DOORS_BEFORE = Duration.ofHours(48);
+  private static final Duration MAX_DOORS_BEFORE = Duration.ofDays(2);
 
   private EventTimeRules() {}
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
 import io.seatkeeper.server.sheets.RowInspector;
 import io.seatkeeper.server.sheets.TableFile;
 import io.seatkeeper.testsupport.TestSeed;
@@ -56,6 +57,7 @@ class CsvTableTest {
 
   @ParameterizedTest
   @ValueSource(chars = {',', ';', '\t'})
+  @SuppressWarnings("removal")
   void shouldYieldNoFormulaWhenSplitAt(char separator) throws IOException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
@@ -66,8 +68,8 @@ class CsvTableTest {
       try (CsvReader<CsvRecord> records =
           CsvReader.builder()
               .fieldSeparator(separator)
-              .allowExtraFields(true)
-              .allowMissingFields(true)
+              .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+              .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
               .allowExtraCharsAfterClosingQuote(true)
               .ofCsvRecord(text)) {
         assertThat(records.stream().flatMap(row -> row.getFields().stream()))
@@ -95,12 +97,11 @@ class CsvTableTest {
   }
 
   private static String[] randomCells(Random random, String letters) {
-    return Stream.generate(
-            () ->
-                random
-                    .ints(1 + random.nextInt(8), 0, letters.length())
-                    .mapToObj(at -> letters.substring(at, at + 1))
-                    .collect(Collectors.joining()))
+    return Stream.generate(() ->
+            random
+                .ints(1 + random.nextInt(8), 0, letters.length())
+                .mapToObj(at -> letters.substring(at, at + 1))
+                .collect(Collectors.joining()))
         .limit(3)
         .toArray(String[]::new);
   }

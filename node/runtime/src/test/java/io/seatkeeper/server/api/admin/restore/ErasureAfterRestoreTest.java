@@ -24,6 +24,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,7 +145,7 @@ class ErasureAfterRestoreTest {
     Path entries = newestPersonalDataEntries();
     byte[] bytes = Files.readAllBytes(entries);
     switch (damage) {
-      case "gone" -> DurableFiles.deleteTree(entries.getParent());
+      case "gone" -> DurableFiles.deleteTree(Objects.requireNonNull(entries.getParent()));
       case "cut" -> Files.write(entries, Arrays.copyOf(bytes, bytes.length - 30));
       default -> {
         bytes[bytes.length / 2] ^= 1;

@@ -43,7 +43,10 @@ public record WebLibrary(String artifact, String module, String entry, List<Stri
               "pdfjs-dist",
               "pdfjs-dist",
               "legacy/build/pdf.min.mjs",
-              List.of("legacy/build/pdf.worker.min.mjs")));
+              List.of(
+                  "legacy/build/pdf.worker.min.mjs",
+                  "wasm/jbig2_nowasm_fallback.js",
+                  "wasm/openjpeg_nowasm_fallback.js")));
 
   /** The URL prefix of its files, which includes the version so that they can be cached. */
   String basePath() {
