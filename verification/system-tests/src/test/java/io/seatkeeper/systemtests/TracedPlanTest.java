@@ -9,7 +9,15 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.FilePayload;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.List;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.pdmodel.graphics.image.CCITTFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +45,17 @@ class TracedPlanTest {
         const [red, green] = paper?.getContext('2d')
           .getImageData(paper.width / 2, paper.height / 2, 1, 1).data ?? [0, 0];
         return table?.trace?.near.width > 6000 && red > green + 90;
+      }
+      """;
+
+  private static final String HAS_BLACK_AND_WHITE =
+      """
+      () => {
+        const picture = document.querySelector('box-office').shadowRoot.querySelector('drawing-table')?.trace?.near;
+        const pen = new OffscreenCanvas(8, 1).getContext('2d');
+        picture && pen.drawImage(picture, 0, 0, 8, 1);
+        const { data } = pen.getImageData(0, 0, 8, 1);
+        return data[0] > 200 && data[28] < 50;
       }
       """;
 
@@ -75,6 +94,32 @@ class TracedPlanTest {
     clerk.page().reload();
     clerk.page().waitForFunction(SHOWN);
     clerk.assertContent(NOT_FOUND);
+  }
+
+  @Test
+  void shouldShowAScannedPlan() throws IOException {
+    choose("scan.pdf", faxedPage());
+    clerk.find("#measure").waitFor();
+
+    clerk.page().waitForFunction(HAS_BLACK_AND_WHITE);
+  }
+
+  /** A page whose left half is white and whose right half is black, as scanners compress it. */
+  private static byte[] faxedPage() throws IOException {
+    BufferedImage scan = new BufferedImage(64, 64, BufferedImage.TYPE_BYTE_BINARY);
+    for (int pixel = 0; pixel < 32 * 64; pixel++) {
+      scan.setRGB(pixel % 32, pixel / 32, 0xFFFFFF);
+    }
+    try (PDDocument document = new PDDocument()) {
+      PDPage page = new PDPage(new PDRectangle(64, 64));
+      document.addPage(page);
+      try (PDPageContentStream content = new PDPageContentStream(document, page)) {
+        content.drawImage(CCITTFactory.createFromImage(document, scan), 0, 0, 64, 64);
+      }
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      document.save(bytes);
+      return bytes.toByteArray();
+    }
   }
 
   @Test
