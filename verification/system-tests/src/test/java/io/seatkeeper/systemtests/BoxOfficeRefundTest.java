@@ -59,7 +59,7 @@ class BoxOfficeRefundTest {
   void shouldFindAnOrderByTheNumberOfItsTicket() {
     clerk.search(order + "-1");
 
-    assertThat(clerk.find("#order h2").innerText()).contains(order);
+    assertThat(clerk.find("#order h2:visible").innerText()).contains(order);
   }
 
   @Test
