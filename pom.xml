@@ -1003,7 +1003,8 @@
                   <arg>--should-stop=ifError=FLOW</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <!-- MixedMutabilityReturnType would forbid an early "return List.of()" in a method that builds a list. -->
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${lint.excluded} -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -XepOpt:NullAway:ExcludedFieldAnnotations=io.seatkeeper.testsupport.Started -Xep:NullAway:ERROR -Xep:MixedMutabilityReturnType:OFF ${errorprone.for-others}</arg>
+                  <!-- Playwright marks nearly every answer of a page as nullable. Only tests use it, and a null there fails the test as it should. -->
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${lint.excluded} -XepOpt:NullAway:AnnotatedPackages=io.seatkeeper -XepOpt:NullAway:UnannotatedSubPackages=com.microsoft.playwright -XepOpt:NullAway:ExcludedFieldAnnotations=io.seatkeeper.testsupport.Started -Xep:NullAway:ERROR -Xep:MixedMutabilityReturnType:OFF ${errorprone.for-others}</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                   <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
