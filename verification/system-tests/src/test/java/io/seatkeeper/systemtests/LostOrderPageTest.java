@@ -178,7 +178,7 @@ class LostOrderPageTest {
           .page()
           .addInitScript(
               "Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer, Inc.' })");
-      buyer.page().navigate(order);
+      buyer.page().reload();
 
       buyer.awaitText("This device removes saved tickets that have not been opened for a week.");
       buyer.picture("order-apple");

@@ -46,7 +46,7 @@ class OfficePathTest {
       clerk.click("#open");
 
       clerk.find("dialog[open]").getByText("The event has no date.").waitFor();
-      clerk.find("dialog[open]").getByText("No prices are set").waitFor();
+      clerk.find("dialog[open]").getByText("No prices are saved.").waitFor();
       clerk.checkLayout("path-warning");
       assertThat(server.get(draft.path("/sale"))).contains("\"draft\"");
       clerk.click("#sell-anyway");
