@@ -63,7 +63,14 @@ public final class SeedSearch {
       if (seed >= end) {
         return null;
       }
-      Result result = SimulatedCluster.run(options, seed);
+      Result result;
+      try {
+        result = SimulatedCluster.run(options, seed);
+      } catch (RuntimeException e) {
+        // The other workers stop too.
+        next.set(end);
+        throw new IllegalStateException("The simulator itself failed in seed " + seed, e);
+      }
       totals.add(result);
       if (!result.passed()) {
         return result;

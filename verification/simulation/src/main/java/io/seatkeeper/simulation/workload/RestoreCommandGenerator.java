@@ -78,7 +78,10 @@ public final class RestoreCommandGenerator {
     }
     for (OrderView order : orders.stream().distinct().limit(20).toList()) {
       for (OrderLine line : order.lines()) {
-        if (line.event() == event.event() && event.venue().areaOf(line.object()) >= 0) {
+        // An earlier order may be from a chart with more places than the event has now.
+        if (line.event() == event.event()
+            && line.object() < event.venue().objectCount()
+            && event.venue().areaOf(line.object()) >= 0) {
           allocations.add(allocation(event, line.object(), order.reference()));
         }
       }

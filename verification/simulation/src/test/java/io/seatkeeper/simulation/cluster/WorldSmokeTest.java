@@ -33,6 +33,12 @@ class WorldSmokeTest {
     assertThat(SimulatedCluster.run(Options.USUAL.withoutArchives(), 326).faults()).isEmpty();
   }
 
+  /** An order is restored into an event whose chart has lost the order's place since. */
+  @Test
+  void shouldRestoreAnOrderFromALargerChart() {
+    assertThat(SimulatedCluster.run(Options.USUAL, 326).faults()).isEmpty();
+  }
+
   /** A move is aborted while its target still has the frozen copy from the move before. */
   @Test
   void shouldKeepAStaleCopyFrozen() {
