@@ -1,8 +1,8 @@
 // @ts-check
 import { html, nothing } from 'lit';
-import { loneSeat } from './lone-seats.js';
 import { AREA } from './map-chart.js';
 import { namesOf, sortOf } from './map-words.js';
+import { rest } from './page-parts.js';
 import { renderStepper } from './page-stepper.js';
 import { textsOf } from './texts.js';
 
@@ -16,22 +16,13 @@ const FEW = 3;
 /** What is chosen and not held yet; the bar has the button that holds it. @param {Page} page */
 export function renderChosen(page) {
   const { shop, shop: { chart } } = page;
-  return html`${shop.shut ? html`<p class="hint">${shop.shut}</p>` : renderLone(page)}
+  return html`${shop.shut ? html`<p class="hint">${shop.shut}</p>` : rest.parts?.renderLone(page)}
     <ul class="mine">${[...shop.selected].map(([object, count]) => renderItem(page, object, html`
       ${chart.kind[object] === AREA
         ? renderStepper(count, Math.min(shop.mostPlaces, chart.capacity(object)), (value) => shop.setQuantity(object, value), true) : nothing}
       <button class="drop" aria-label=${text('remove', { place: namesOf(chart, [object]) })} @click=${() => shop.toggle(object)}>×</button>`))}</ul>
     ${shop.selected.size > FEW
       ? html`<button class="quiet" id="clear" ?disabled=${shop.busy} @click=${() => shop.clear()}>${text('chooseNone')}</button>` : nothing}`;
-}
-
-/** Points out a seat that nobody would want, to who has a choice as good. @param {Page} page */
-function renderLone({ shop }) {
-  const { chart } = shop;
-  const lone = loneSeat(chart, shop.selected, shop.isFree);
-  return lone ? html`<div class="hint" id="lone">${text('leftAlone', { place: namesOf(chart, [lone.alone]) })}
-    <button class="quiet" @click=${() => [lone.instead, lone.alone].forEach((object) => shop.toggle(object))}>
-      ${text('takeInsteadOf', { place: namesOf(chart, [lone.instead]) })}</button></div>` : nothing;
 }
 
 /** @param {Page} page @param {number} object @param {unknown} acts */

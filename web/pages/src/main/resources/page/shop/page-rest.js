@@ -8,6 +8,7 @@ import { footerStyle, renderFooter } from './page-footer.js';
 import { heldStyle, renderHeld } from './page-held.js';
 import { renderInterruption } from './page-interruption.js';
 import { renderLapsed } from './page-lapsed.js';
+import { renderLone } from './page-lone-seat.js';
 import { reportToOpener } from './page-opener.js';
 import { renderOrderStep, renderOrders } from './page-order.js';
 import { rest } from './page-parts.js';
@@ -23,7 +24,7 @@ import { dialogStyle, renderDialog, renderThumbnail } from './show-dialog.js';
  */
 const parts = {
   styles: [heldStyle, restStyle, admissionStyle, confirmationStyle, footerStyle, figuresStyle, waitingListLinkStyle],
-  CardForm, dropAddress, reportToOpener, renderBought, renderHeld, renderInterruption, renderLapsed, renderOrderStep, renderOrders,
+  CardForm, dropAddress, reportToOpener, renderBought, renderHeld, renderInterruption, renderLapsed, renderLone, renderOrderStep, renderOrders,
   renderDescription, renderGetTickets, renderPoster, renderTicketTypes, renderJoin, renderJoinCategories, renderWaitingList,
   dialogStyle, renderDialog, renderThumbnail, renderFooter, renderContest, renderFigures, renderProof, renderPulse,
 };
