@@ -55,8 +55,21 @@ final class EventMetadataCache implements AutoCloseable {
     }
     long before = invalidations.get();
     EventMetadata loaded = loader.apply(key);
-    byKey.compute(key, (_, _) -> invalidations.get() == before ? loaded : null);
+    storeIfCurrent(loaded, before);
     return loaded;
+  }
+
+  private synchronized boolean storeIfCurrent(EventMetadata loaded, long invalidationsBefore) {
+    boolean current = invalidations.get() == invalidationsBefore;
+    if (current) {
+      byKey.put(loaded.key(), loaded);
+    }
+    return current;
+  }
+
+  /** Loads that are under way now will not be stored, so the caller can correct what is cached. */
+  private synchronized void invalidateLoads() {
+    invalidations.incrementAndGet();
   }
 
   void evict(EventMetadata event) {
@@ -79,13 +92,18 @@ final class EventMetadataCache implements AutoCloseable {
   }
 
   void reloadAll() {
-    invalidations.incrementAndGet();
+    invalidateLoads();
     byKey.clear();
     shards.eventShards().forEach(this::preloadShard);
   }
 
   private void preloadShard(Shard shard) {
-    shardLoader.apply(shard).forEach(event -> byKey.putIfAbsent(event.key(), event));
+    long before = invalidations.get();
+    for (EventMetadata event : shardLoader.apply(shard)) {
+      if (!storeIfCurrent(event, before)) {
+        tryLoad(event.key());
+      }
+    }
   }
 
   private final class Invalidator implements ChangeListener {
@@ -102,7 +120,7 @@ final class EventMetadataCache implements AutoCloseable {
 
     @Override
     public void onReplaced(long index) {
-      invalidations.incrementAndGet();
+      invalidateLoads();
       byKey.values().removeIf(event -> event.shard().equals(shard));
       Thread.ofVirtual().start(() -> preloadShard(shard));
     }
@@ -113,10 +131,10 @@ final class EventMetadataCache implements AutoCloseable {
     for (Change change : changes) {
       if (change instanceof EventChanged event) {
         if (event.fact() == EventFact.DELETED || event.fact() == EventFact.MOVED_AWAY) {
-          invalidations.incrementAndGet();
+          invalidateLoads();
           byKey.remove(event.detail());
         } else if (event.fact() == EventFact.MOVED_HERE || event.fact() == EventFact.BROUGHT_BACK) {
-          invalidations.incrementAndGet();
+          invalidateLoads();
           byKey.remove(event.detail());
           Thread.ofVirtual().start(() -> tryLoad(event.detail()));
         } else if (event.fact() == EventFact.CHART_CHANGED) {
@@ -143,7 +161,7 @@ final class EventMetadataCache implements AutoCloseable {
   }
 
   private void reload(Shard shard, int number) {
-    invalidations.incrementAndGet();
+    invalidateLoads();
     for (EventMetadata event : byKey.values()) {
       if (event.number() == number && event.shard().equals(shard)) {
         evict(event);
@@ -160,7 +178,7 @@ final class EventMetadataCache implements AutoCloseable {
 
   /** Counts as an invalidation, because a concurrent load may have read the old value. */
   private void update(Shard shard, EventChanged change, UnaryOperator<EventMetadata> edit) {
-    invalidations.incrementAndGet();
+    invalidateLoads();
     byKey.replaceAll(
         (_, event) ->
             event.number() == change.event() && event.shard().equals(shard)
