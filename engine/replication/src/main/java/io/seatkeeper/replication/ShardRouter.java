@@ -110,7 +110,7 @@ public final class ShardRouter {
 
   /**
    * The shard that has an event, as far as this node knows; the active one where a move has left it
-   * on two. Null when none has it.
+   * on two. Null when none has it, or only an outdated copy.
    */
   public @Nullable Shard shardWithEvent(String event) {
     return shardWithEvent(view -> view.eventByKey(event));
@@ -124,13 +124,27 @@ public final class ShardRouter {
   private @Nullable Shard shardWithEvent(Function<ShardView, @Nullable EventView> event) {
     Shard having = null;
     for (Shard shard : eventShards()) {
-      GroupState state = shard.read(view -> groupStateOf(view, event.apply(view)));
-      if (state == GroupState.ACTIVE) {
+      PlacementGroupView group = shard.read(view -> groupOf(view, event.apply(view)));
+      if (group == null) {
+        continue;
+      }
+      if (group.state() == GroupState.ACTIVE) {
         return shard;
       }
-      having = state == null ? having : shard;
+      // The group may have arrived since its target was read, and may have lost the event there.
+      Shard successor = successorOf(group);
+      if (successor == null) {
+        having = shard;
+      } else if (successor.read(view -> event.apply(view) != null)) {
+        having = successor;
+      }
     }
     return having;
+  }
+
+  /** Whether an event that a shard has listed exists: that shard's copy may be outdated. */
+  public boolean hasEvent(String event) {
+    return shardWithEvent(event) != null;
   }
 
   /** The shards in which to look for an event. A move leaves an outdated copy for a moment. */
@@ -141,36 +155,43 @@ public final class ShardRouter {
   /** The shards that have an event, as far as this node knows: two during a move. */
   public List<Shard> shardsWithEvent(String event) {
     return eventShards().stream()
-        .filter(shard -> shard.read(view -> groupStateOf(view, view.eventByKey(event)) != null))
+        .filter(shard -> shard.read(view -> view.eventByKey(event) != null))
         .toList();
   }
 
   /** The groups of which a shard has only an outdated copy, which a move leaves for a moment. */
   public Set<String> groupsThatLeft(Shard shard) {
     return shard.read(ShardView::groups).stream()
-        .filter(this::isActiveOnTarget)
+        .filter(group -> successorOf(group) != null)
         .map(PlacementGroupView::group)
         .collect(Collectors.toSet());
   }
 
-  private boolean isActiveOnTarget(PlacementGroupView frozen) {
+  /** The shard on which a frozen group has arrived, so that the frozen copy is outdated. */
+  private @Nullable Shard successorOf(PlacementGroupView frozen) {
     String target = frozen.toShard();
     Shard to = frozen.state() == GroupState.FROZEN && target != null ? named(target) : null;
-    return to != null
-        && to.read(
-            view ->
-                view.group(frozen.group()).state() == GroupState.ACTIVE
-                    && view.indexes().eventsWithPrefix(frozen.group()).stream()
-                        .anyMatch(event -> event.group().equals(frozen.group())));
+    if (to == null) {
+      return null;
+    }
+    PlacementGroupView there = to.read(view -> view.group(frozen.group()));
+    boolean arrived =
+        switch (there.state()) {
+          case ACTIVE -> there.epoch() >= frozen.epoch();
+          case FROZEN -> there.epoch() > frozen.epoch();
+          case MOVED -> false;
+        };
+    return arrived ? to : null;
   }
 
   /** Whether an event is on a shard and not frozen for a move. */
   public static boolean isActiveOn(Shard shard, String event) {
-    return shard.read(view -> groupStateOf(view, view.eventByKey(event)) == GroupState.ACTIVE);
+    PlacementGroupView group = shard.read(view -> groupOf(view, view.eventByKey(event)));
+    return group != null && group.state() == GroupState.ACTIVE;
   }
 
-  private static @Nullable GroupState groupStateOf(ShardView view, @Nullable EventView event) {
-    return event == null ? null : view.group(event.group()).state();
+  private static @Nullable PlacementGroupView groupOf(ShardView view, @Nullable EventView event) {
+    return event == null ? null : view.group(event.group());
   }
 
   /** The shard with a name; null when there is none. */

@@ -190,6 +190,7 @@ public final class EventEndpoints {
             shard ->
                 Stream.ofNullable(shard.read(view -> EventSnapshot.of(scope.findEvent(view, key)))))
         .reduce(EventSnapshot::newerOf)
+        .filter(_ -> shards.hasEvent(key))
         .map(snapshot -> toResponse(snapshot, caller.workspace(), caller.mode()));
   }
 

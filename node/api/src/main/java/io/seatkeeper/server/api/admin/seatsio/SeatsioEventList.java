@@ -76,6 +76,7 @@ final class SeatsioEventList {
                             view ->
                                 view.events(query.workspace).stream().map(this::summaryOf).toList())
                         .stream())
+            .filter(event -> shards.hasEvent(event.key))
             .toList());
   }
 

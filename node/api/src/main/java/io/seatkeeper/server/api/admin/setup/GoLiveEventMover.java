@@ -22,6 +22,7 @@ import io.seatkeeper.server.api.shop.receipts.TaxStore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /** Turns the test workspace's events into drafts in the live workspace, keeping their keys. */
 final class GoLiveEventMover {
@@ -68,8 +69,14 @@ final class GoLiveEventMover {
         .flatMap(
             shard ->
                 shard
-                    .read(view -> view.events(test).stream().map(EventView::event).toList())
+                    .read(
+                        view ->
+                            view.events(test).stream()
+                                .map(event -> Map.entry(event.key(), event.event()))
+                                .toList())
                     .stream())
+        .filter(event -> shards.hasEvent(event.getKey()))
+        .map(Map.Entry::getValue)
         .distinct()
         .toList();
   }

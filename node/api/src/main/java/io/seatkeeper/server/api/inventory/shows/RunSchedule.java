@@ -30,7 +30,9 @@ public record RunSchedule(
                       .filter(other -> other.workspace().equals(workspace) && !other.deleted())
                       .map(EventView::key)
                       .toList());
-      candidates.stream().filter(other -> RunKeys.of(other).equals(run)).forEach(keys::add);
+      candidates.stream()
+          .filter(other -> RunKeys.of(other).equals(run) && shards.hasEvent(other))
+          .forEach(keys::add);
     }
     return keys;
   }
