@@ -7,6 +7,7 @@ import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.PeerStatusRequest;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.storage.DataDirectory;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -100,7 +102,7 @@ final class PutBackDiskTest {
 
   /** All disks were put back, each to a moment of its own. */
   @Test
-  void shouldGoOnWhereAPersonSaysThatAllDisksWerePutBack() throws Exception {
+  void shouldRecoverAClusterWhoseDisksWereAllPutBack() throws Exception {
     try (Cluster cluster = Cluster.of(temporary.resolve("cluster"), 2, 1)) {
       Set<String> sold = new TreeSet<>();
       sell(cluster.node(0), "before", sold);
@@ -108,21 +110,22 @@ final class PutBackDiskTest {
       cluster.stop(1);
       Path kept = snapshot(directory);
       long keptAge = age(directory);
-      String same = Cluster.id(cluster.start(1));
+      String earlier = Cluster.id(cluster.start(1));
       Nodes.await("another node has heard of it", () -> knownAge(cluster, 0, 1) > keptAge);
       cluster.stop(1);
       cluster.stop(0);
       putBack(kept, directory);
 
-      for (int node = 0; node < 2; node++) {
-        try (ClusterSetup setup = new ClusterSetup(cluster.config(node))) {
-          setup.confirmMoved(true);
-        }
+      try (ClusterSetup setup = new ClusterSetup(cluster.config(1));
+          QuorumLossRecovery recovery =
+              QuorumLossRecovery.open(
+                  setup, List.of(cluster.config(0).dataDirectory()), LedgerState.FACTORY)) {
+        var _ = recovery.bootstrapCluster();
       }
-      cluster.startTogether(0, 1);
+      cluster.start(1);
 
       assertThat(cluster.settled("main")).containsOnlyKeys(sold);
-      assertThat(Cluster.id(cluster.node(1))).isEqualTo(same);
+      assertThat(Cluster.id(cluster.node(1))).isNotEqualTo(earlier);
     }
   }
 

@@ -1,13 +1,16 @@
 package io.seatkeeper.replication.backup;
 
+import io.seatkeeper.replication.backup.BackupSegment.Entry;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -64,6 +67,29 @@ record ClusterBackupFolder(Path path, String cluster, long incarnation, int shar
 
   LogBackupFolder logFolder(Path node, String group) {
     return new LogBackupFolder(Objects.requireNonNull(path.getParent()), node.resolve(group));
+  }
+
+  /** The latest entry of a log that one node has backed up, in any of its folders. */
+  Optional<Entry> latestEntry(NodeIdentity node, String group) throws IOException {
+    List<Entry> ends = new ArrayList<>();
+    for (Path folder : nodeFolders()) {
+      if (String.valueOf(folder.getFileName()).contains("." + node.node())) {
+        lastEntry(logFolder(folder, group)).ifPresent(ends::add);
+      }
+    }
+    return ends.stream().max(Comparator.comparingLong(Entry::wallMillis));
+  }
+
+  private Optional<Entry> lastEntry(LogBackupFolder log) throws IOException {
+    for (Path file : log.entryFiles().descendingMap().values()) {
+      try (BackupSegmentReader reader = new BackupSegmentReader(file, incarnation)) {
+        Entry last = reader.lastIntactEntry();
+        if (last != null) {
+          return Optional.of(last);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private static List<Path> listSubfolders(Path place) throws IOException {

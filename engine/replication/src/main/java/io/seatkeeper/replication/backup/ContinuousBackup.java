@@ -7,6 +7,8 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.state.LogReplay.Extent;
+import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.PrivateFolder;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.TimeSource;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -105,6 +108,14 @@ public final class ContinuousBackup implements AutoCloseable {
     ContinuousBackup backup = new ContinuousBackup(node, settings, name, released, keys);
     backup.task.startNow();
     return backup;
+  }
+
+  /** The end of a log as one node has backed it up; empty if it has backed up no entry. */
+  public static Optional<Extent> endOf(Path folder, NodeIdentity node, String log)
+      throws IOException {
+    return ClusterBackupFolder.of(folder, node)
+        .latestEntry(node, log)
+        .map(last -> new Extent(last.position(), last.wallMillis(), 0));
   }
 
   public Path folder() {

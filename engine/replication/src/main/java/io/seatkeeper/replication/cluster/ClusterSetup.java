@@ -178,20 +178,19 @@ public final class ClusterSetup implements AutoCloseable {
    * Confirms that the whole cluster was shut down cleanly and its directories were moved. The node
    * keeps its identity and its data.
    *
-   * @param putBack confirms instead that all disks were rolled back; later sales are lost
    * @throws StorageException when it was not shut down cleanly, or is in use; nothing was changed
    * @throws PeerRefusedException when its cluster has a leader, so that the node can rejoin
    */
-  public NodeIdentity confirmMoved(boolean putBack) throws IOException {
+  public NodeIdentity confirmMoved() throws IOException {
     Path place = config.dataDirectory();
     try (DataDirectory directory = DataDirectory.openMember(place)) {
-      if (!putBack
-          && directory.stopFile().read().map(Stop::reason).orElse(null) != StopReason.ORDERLY) {
+      if (directory.stopFile().read().map(Stop::reason).orElse(null) != StopReason.ORDERLY) {
         throw new StorageException(
             place
                 + " is not from a node that shut down cleanly: it may lack acknowledged entries."
                 + " Move the directory again after 'seatkeeper serve' has exited cleanly, or start"
-                + " with an empty one.");
+                + " with an empty one. If no node has a later copy, run 'seatkeeper admin"
+                + " recover'.");
       }
       if (RestoredDiskHandler.clusterHasLeader(this, directory.identity())) {
         throw new PeerRefusedException(

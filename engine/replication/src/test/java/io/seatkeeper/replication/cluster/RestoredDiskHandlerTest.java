@@ -220,7 +220,7 @@ final class RestoredDiskHandlerTest {
 
   private static NodeIdentity moved(Cluster cluster, int node) throws IOException {
     try (ClusterSetup setup = new ClusterSetup(cluster.config(node))) {
-      return setup.confirmMoved(false);
+      return setup.confirmMoved();
     }
   }
 

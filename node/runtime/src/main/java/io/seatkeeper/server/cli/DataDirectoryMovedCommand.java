@@ -3,7 +3,6 @@ package io.seatkeeper.server.cli;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** Lets a cluster resume after its data directories were moved. */
 @Command(
@@ -13,22 +12,16 @@ import picocli.CommandLine.Option;
       "Confirms that the whole cluster was shut down cleanly and this node's data directory was"
           + " moved here.",
       "Otherwise a node whose directory was copied rejoins its cluster as a new node, since it may"
-          + " be missing sales. Run it on every node before starting the first one."
+          + " be missing sales. Run it on every node before starting the first one.",
+      "If the disks were rolled back to snapshots, use 'admin recover' instead."
     })
 final class DataDirectoryMovedCommand extends AdminCommand.Subcommand {
-  @Option(
-      names = "--put-back",
-      description =
-          "Confirms instead that the disks of all nodes were rolled back to snapshots. Sales made"
-              + " since then are lost.")
-  private boolean putBack;
-
   @Override
   public Integer call() {
     return runOnCluster(
         setup -> {
           try {
-            NodeIdentity identity = setup.confirmMoved(putBack);
+            NodeIdentity identity = setup.confirmMoved();
             System.out.println("Node " + identity.node() + " will resume from this directory.");
             System.out.println("Run this command on every node before you start any.");
             return ExitCode.OK;

@@ -9,6 +9,7 @@ import io.seatkeeper.replication.storage.ScratchFolder;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.gateway.GatewayConfig;
 import io.seatkeeper.server.gateway.GatewayServer;
+import io.seatkeeper.server.http.RollbackCheck;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.keys.PrivateFile;
@@ -205,10 +206,14 @@ public final class ServeCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static SeatkeeperServer start(Configuration configuration, FatalExit fatalExit) {
+  private static SeatkeeperServer start(Configuration configuration, FatalExit fatalExit)
+      throws InterruptedException {
     try {
       // A restore may have been killed just before its end.
       ScratchFolder.deleteAbandoned(configuration.node().dataDirectory());
+      if (configuration.backup() != null) {
+        new RollbackCheck(configuration.node(), configuration.backup().folder()).run();
+      }
       return SeatkeeperServer.start(
           new ServerConfig(
               configuration.node(),

@@ -18,6 +18,7 @@ import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.placement.Locality;
+import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
@@ -80,10 +81,12 @@ final class OpenedInstallation implements AutoCloseable {
   void open() throws IOException {
     configure(part);
     if (layout != Layout.STANDALONE) {
-      // Unpacked files are a copy, with which a member does not start until this is confirmed.
+      // Unpacked files are a copy, from which a member does not start. They stand for the
+      // originals.
       for (NodeConfig config : configs.values()) {
-        try (ClusterSetup admin = new ClusterSetup(config)) {
-          var _ = admin.confirmMoved(true);
+        try (DataDirectory directory = DataDirectory.openMember(config.dataDirectory())) {
+          directory.invalidateCopies();
+          directory.peerAges().clearAges();
         }
       }
     }
