@@ -15,6 +15,7 @@ import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
+import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -65,6 +66,32 @@ final class CopiedPeopleTest {
       Nodes.await("people are kept", back.personalData()::isOpen);
       assertThat(isKept(back, "K7")).isFalse();
       assertThat(isKept(back, "K8")).isTrue();
+    }
+  }
+
+  /** Monitoring has only this time to notice that a restore would lack the latest buyers. */
+  @Test
+  void shouldNotReportProgressWhilePersonalDataCannotBeCopied() throws Exception {
+    Path folder = Files.createDirectory(root.resolve("backups"));
+    try (Cluster cluster = Cluster.forgetting(root.resolve("cluster"), 1, 2_000)) {
+      Node node = cluster.found();
+      Hall.putOnSale(node, 2);
+      Nodes.submit(node, Request.unkeyed(new SwitchBehaviour(SeatEngine.NEWEST_BEHAVIOUR)));
+      Nodes.await("people are kept", node.personalData()::isOpen);
+      BackupSettings settings = new BackupSettings(folder, 50, BackupSettings.KEEP_MILLIS);
+      try (ContinuousBackup first = ContinuousBackup.start(node, settings, "n1")) {
+        Nodes.await("it has copied", () -> first.copiedWallMillis() > 0);
+      }
+      Path people =
+          DurableFiles.list(DurableFiles.list(folder).getFirst()).getFirst().resolve("people");
+      DurableFiles.deleteTree(people);
+      Files.createFile(people);
+
+      try (ContinuousBackup backup = ContinuousBackup.start(node, settings, "n1")) {
+        Nodes.await("it fails", () -> !backup.lastError().isEmpty());
+
+        assertThat(backup.copiedWallMillis()).isZero();
+      }
     }
   }
 

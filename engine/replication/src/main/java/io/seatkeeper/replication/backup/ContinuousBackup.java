@@ -51,6 +51,7 @@ public final class ContinuousBackup implements AutoCloseable {
   private final Thread lastRound;
   private volatile Map<Replica, LogBackupWriter> writers = Map.of();
   private volatile String lastError = "";
+  private volatile long completeWallMillis;
   private BackupKeys keys = BackupKeys.NONE;
   private int generation;
   private long cleanedNanos;
@@ -123,10 +124,15 @@ public final class ContinuousBackup implements AutoCloseable {
   }
 
   /**
-   * The wall time up to which everything that was sold is copied, milliseconds since the epoch; 0
-   * for nothing yet.
+   * The wall time up to which everything that was sold is copied, with its buyers' data, in
+   * milliseconds since the epoch; 0 for nothing yet.
    */
   public long copiedWallMillis() {
+    return completeWallMillis;
+  }
+
+  /** The personal data log is left out, because its time stands still while nothing changes. */
+  private long salesWallMillis() {
     return writers.entrySet().stream()
         .filter(copy -> copy.getKey().isSalesLog())
         .mapToLong(copy -> copy.getValue().copiedWallMillis())
@@ -240,6 +246,7 @@ public final class ContinuousBackup implements AutoCloseable {
         copy.getValue().catchUp();
       }
     }
+    completeWallMillis = salesWallMillis();
     if (time.nanos() - cleanedNanos >= CLEANUP_NANOS) {
       cleanedNanos = time.nanos();
       cleaner.deleteStale(ownFolder(generation));
