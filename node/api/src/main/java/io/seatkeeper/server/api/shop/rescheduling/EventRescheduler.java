@@ -12,7 +12,6 @@ import io.seatkeeper.server.api.inventory.shows.EventTimeRules;
 import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.TierMove;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Instant;
@@ -98,14 +97,15 @@ public final class EventRescheduler {
     Instant from = lastStart == null ? null : Instant.parse(lastStart);
     ShowTimeParser now = ShowTimeParser.of(after);
     Instant to = now.starts();
-    List<TierMove> tierMoves = List.of();
+    TierMover.Plan tierPlan = new TierMover.Plan(List.of(), stored.tierOrigins());
     String deadlinesFrom = earlier.deadlinesFrom();
     if (from != null && to != null && !from.equals(to)) {
       if (!options.keeps("tiers")) {
-        tierMoves = tiers.plan(event, from, to, now.zone());
+        tierPlan = tiers.plan(event, from, to, now.zone(), stored.tierOrigins());
       }
-      if (deadlinesFrom == null && !options.keeps("payment-deadlines")) {
-        deadlinesFrom = lastStart;
+      if (!options.keeps("payment-deadlines")) {
+        // Unfinished work may have moved some deadlines already, in either direction.
+        deadlinesFrom = deadlinesFrom == null ? lastStart : PendingFollowUp.UNKNOWN_START;
       }
     }
     // An event's first start is part of setting it up, so it is announced only on request.
@@ -118,7 +118,12 @@ public final class EventRescheduler {
             && !Boolean.FALSE.equals(options.notifyBuyers());
     PendingFollowUp next =
         new PendingFollowUp(
-            facts, tierMoves, deadlinesFrom, earlier.notifiesBuyers() || notifies, lastStart);
+            facts,
+            tierPlan.moves(),
+            deadlinesFrom,
+            earlier.notifiesBuyers() || notifies,
+            lastStart,
+            tierPlan.advanced().isEmpty() ? null : tierPlan.advanced());
     // The work of an attempt that failed must not count for a change that declines it.
     if (next.hasWork() || next.awaitsStart() || !stored.equals(PendingFollowUp.NONE)) {
       followUps.store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, next);

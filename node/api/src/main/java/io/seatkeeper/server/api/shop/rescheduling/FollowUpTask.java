@@ -48,11 +48,14 @@ record FollowUpTask(
       if (applies && cancellations.find(visit.workspace(), visit.key()) == null) {
         complete(visit.findIn(events), stored.record(), show);
       }
-      if (!applies || !stored.record().awaitsStart()) {
+      long neededUntil = stored.record().neededUntilMillis();
+      if (!applies || neededUntil <= time.millis()) {
         followUps.delete(visit.workspace(), visit.key(), stored.revision());
       } else if (stored.record().hasWork()) {
         followUps.store(
             visit.workspace(), visit.key(), stored.revision(), stored.record().withoutWork());
+      } else if (!stored.record().awaitsStart()) {
+        visit.repeatAt(neededUntil);
       }
     }
   }

@@ -13,6 +13,7 @@ import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param facts see {@link #factsOf}
  * @param deadlinesFrom the start that payment deadlines still refer to; null if they stay
  * @param lastStart the start before the change. It is kept for as long as the event has none.
+ * @param advancedTiers kept until their original times have passed; null for none
  */
 @Json
 public record PendingFollowUp(
@@ -33,9 +35,14 @@ public record PendingFollowUp(
     List<TierMove> tiers,
     @Nullable String deadlinesFrom,
     boolean notifiesBuyers,
-    @Nullable String lastStart) {
+    @Nullable String lastStart,
+    @Nullable List<AdvancedTier> advancedTiers) {
 
-  static final PendingFollowUp NONE = new PendingFollowUp(List.of(), List.of(), null, false, null);
+  static final PendingFollowUp NONE =
+      new PendingFollowUp(List.of(), List.of(), null, false, null, null);
+
+  /** After a start in the past, {@link DeadlineMover} moves deadlines in both directions. */
+  static final String UNKNOWN_START = Instant.EPOCH.toString();
 
   public static final DocumentKind<PendingFollowUp> KIND =
       new DocumentKind<>(
@@ -52,6 +59,31 @@ public record PendingFollowUp(
   /** The old and new times of a ticket type's tier, in epoch milliseconds; 0 for none. */
   @Json
   public record TierMove(String ticketType, long from, long until, long newFrom, long newUntil) {}
+
+  /**
+   * A tier that an earlier start has brought forward. The next change of the start moves its
+   * original times, so that correcting a mistake also revives a tier that the mistake has ended.
+   *
+   * @param start the start to which the move's old times belong
+   */
+  @Json
+  public record AdvancedTier(String start, TierMove move) {
+    /** When all of the original times have passed, so that there is nothing left to give back. */
+    long expiresAtMillis() {
+      return Math.max(move.from(), move.until());
+    }
+  }
+
+  List<AdvancedTier> tierOrigins() {
+    return advancedTiers == null ? List.of() : advancedTiers;
+  }
+
+  /** Until when the next change needs this document, even if it has no work. */
+  long neededUntilMillis() {
+    return awaitsStart()
+        ? Long.MAX_VALUE
+        : tierOrigins().stream().mapToLong(AdvancedTier::expiresAtMillis).max().orElse(0);
+  }
 
   /** What buyers must know: the start, the door time and the venue. Missing ones are empty. */
   static List<String> factsOf(Show show) {
@@ -78,7 +110,8 @@ public record PendingFollowUp(
   }
 
   PendingFollowUp withoutTiers() {
-    return new PendingFollowUp(facts, List.of(), deadlinesFrom, notifiesBuyers, lastStart);
+    return new PendingFollowUp(
+        facts, List.of(), deadlinesFrom, notifiesBuyers, lastStart, advancedTiers);
   }
 
   /** Whether the event was postponed to a date that has yet to be announced. */
@@ -87,6 +120,6 @@ public record PendingFollowUp(
   }
 
   PendingFollowUp withoutWork() {
-    return new PendingFollowUp(facts, List.of(), null, false, lastStart);
+    return new PendingFollowUp(facts, List.of(), null, false, lastStart, advancedTiers);
   }
 }

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What follows an event to a new start. */
 @Tag("integration")
@@ -245,6 +246,45 @@ class ReschedulingTest {
     assertThat(server.get(shop.path("/prices")).body()).contains(until);
   }
 
+  private static void setTier(TestShop shop, String times) {
+    String tier = "\"Child\",\"tier\":{" + times.replace('\'', '"') + "}";
+    succeeded(server.put(shop.path("/prices"), TestShop.PRICES.replace("\"Child\"", tier)));
+  }
+
+  private static String period(int fromDays, int untilDays) {
+    return "\"from\":\"" + inDays(fromDays) + "\",\"until\":\"" + inDays(untilDays) + "\"";
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, -5})
+  void shouldReviveATierThatAMistypedStartHasEnded(int from) {
+    TestShop shop = TestShop.open(server, "tier-mistyped" + from);
+    describe(shop, startsAt(inDays(50)));
+    setTier(shop, period(from, 10));
+    for (int mistyped : List.of(20, 15)) {
+      describe(shop, startsAt(inDays(mistyped)));
+      server.advance(Duration.ofMinutes(1));
+    }
+    assertThat(server.get(shop.path("/prices")).body()).doesNotContain(period(from, 10));
+
+    describe(shop, startsAt(inDays(50)));
+
+    assertThat(server.get(shop.path("/prices")).body()).contains(period(from, 10));
+  }
+
+  @Test
+  void shouldNotReviveATierThatStaffEndedAfterAnAdvance() {
+    TestShop shop = TestShop.open(server, "tier-edited");
+    describe(shop, startsAt(inDays(50)));
+    setTier(shop, period(5, 40));
+    describe(shop, startsAt(inDays(20)));
+    setTier(shop, period(-25, -1));
+
+    describe(shop, startsAt(inDays(50)));
+
+    assertThat(server.get(shop.path("/prices")).body()).contains(period(-25, -1));
+  }
+
   private static Opened reserve(TestShop shop, int startsInDays) {
     describe(shop, startsAt(inDays(startsInDays)));
     succeeded(put(shop, "/payment-ways", "'counter':{'hoursBefore':2}"));
@@ -290,6 +330,21 @@ class ReschedulingTest {
     describe(shop, startsAt(soon));
     awaitFollowUp(shop);
     assertThat(deadline(shop, order)).isEqualTo(soon);
+
+    describe(shop, startsAt(inDays(30)));
+    awaitFollowUp(shop);
+
+    assertThat(deadline(shop, order)).isEqualTo(inDays(30).minus(Duration.ofHours(2)));
+  }
+
+  @Test
+  void shouldTakeBackADeadlineThatAnUnfinishedFollowUpHasMoved() {
+    TestShop shop = TestShop.open(server, "undone");
+    Opened order = reserve(shop, 30);
+    describe(shop, startsAt(inDays(60)));
+    // This is what the follow-up does to the first of many reservations.
+    String until = "{\"until\":\"" + inDays(60).minus(Duration.ofHours(2)) + "\"}";
+    succeeded(server.post(shop.path("/orders/" + order.order() + "/extensions"), until));
 
     describe(shop, startsAt(inDays(30)));
     awaitFollowUp(shop);
