@@ -67,7 +67,7 @@ final class DateSettingsStore {
         codes.get(event).hidden(),
         taxes.currentTaxes(event),
         paymentMethods.get(workspace, event.key()).record(),
-        checkoutSettings.get(workspace, event.key()).record());
+        checkoutSettings.get(workspace, event.key()).record().withDefaultsOf(event.mode()));
   }
 
   /**

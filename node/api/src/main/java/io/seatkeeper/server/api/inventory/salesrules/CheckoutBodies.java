@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.inventory.salesrules;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -34,7 +35,9 @@ public final class CheckoutBodies {
 
   /** An event's checkout settings. */
   @Json
-  @ApiDoc("All settings are off if omitted, except shortReceiptNumbers, which is unchanged.")
+  @ApiDoc(
+      "Omitted settings are off, except closesAfterEvent in live mode, which is on, and"
+          + " shortReceiptNumbers, which is unchanged.")
   public record CheckoutSettings(
       @ApiDoc(
               "Whether the event's page lists ticket types with quantities instead of showing the"
@@ -65,6 +68,20 @@ public final class CheckoutBodies {
 
     public List<CheckoutQuestion> questionsAsked() {
       return questions == null ? List.of() : questions;
+    }
+
+    /** The settings that apply: nobody pays real money for an event that is over by default. */
+    public CheckoutSettings withDefaultsOf(Mode mode) {
+      return closesAfterEvent != null || mode != Mode.LIVE
+          ? this
+          : new CheckoutSettings(
+              ticketList,
+              true,
+              limitByMail,
+              requiresTerms,
+              asksMarketingConsent,
+              shortReceiptNumbers,
+              questions);
     }
 
     public CheckoutSettings withShortReceiptNumbers(@Nullable Boolean value) {

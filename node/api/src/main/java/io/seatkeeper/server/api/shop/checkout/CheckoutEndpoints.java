@@ -48,7 +48,7 @@ public final class CheckoutEndpoints {
             events,
             store,
             this::validateSettings,
-            (_, _, kept) -> ApiResponse.json(200, kept.record()),
+            (_, event, kept) -> ApiResponse.json(200, kept.record().withDefaultsOf(event.mode())),
             time)
         .routes("/v1/events/{event}/checkout", RouteAccess.OPEN, CheckoutSettings.class);
   }

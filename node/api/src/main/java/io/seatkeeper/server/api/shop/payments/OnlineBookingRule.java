@@ -31,8 +31,9 @@ final class OnlineBookingRule {
   }
 
   Closure closureAt(EventMetadata event, Instant now) {
-    if (Boolean.TRUE.equals(
-            settings.get(event.workspace(), event.key()).record().closesAfterEvent())
+    CheckoutSettings checkout =
+        settings.get(event.workspace(), event.key()).record().withDefaultsOf(event.mode());
+    if (Boolean.TRUE.equals(checkout.closesAfterEvent())
         && !now.isBefore(
             EventSchedule.endTime(eventDetails.get(event.workspace(), event.key()).record()))) {
       return Closure.FOR_ALL_BUYERS;

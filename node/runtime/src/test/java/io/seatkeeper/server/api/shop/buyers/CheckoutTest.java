@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.buyers;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
@@ -320,6 +321,21 @@ class CheckoutTest {
     succeeded(put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z'}"));
 
     assertThat(shop.hold(server.token(), "Stalls-A-1").status()).isLessThan(300);
+  }
+
+  @Test
+  void shouldSellALiveEventThatIsOverOnlyOnRequest(@TempDir Path other) {
+    try (TestServer live =
+        TestServer.start(TestServer.config(other).withWorkspace("main", Mode.LIVE))) {
+      TestShop shop = TestShop.open(live, "over");
+      succeeded(live.put(shop.path("/show"), "{\"startsAt\":\"2020-03-05T19:30:00Z\"}"));
+
+      assertThat(shop.hold(live.token(), "Stalls-A-1").code()).isEqualTo("ONLINE_BOOKING_CLOSED");
+      assertThat(live.get(shop.path("/checkout")).json("closesAfterEvent")).isEqualTo(true);
+
+      succeeded(live.put(shop.path("/checkout"), "{\"closesAfterEvent\":false}"));
+      succeeded(shop.hold(live.token(), "Stalls-A-1"));
+    }
   }
 
   @Test
