@@ -5,7 +5,7 @@ import { textsOf } from './texts.js';
 /** Switches events to another version of their seating chart. */
 
 /** @typedef {import('./office-desk.js').OfficeDesk} Desk */
-/** @typedef {{key: string, name: string, chart: string, chartVersion: number, startsAt?: string, timeZone?: string}} ChartedEvent */
+/** @typedef {{key: string, name: string, chart: string, chartVersion: number, startsAt?: string, endsAt?: string, timeZone?: string}} ChartedEvent */
 
 const text = textsOf('about');
 const MAX_LABELS = 6;

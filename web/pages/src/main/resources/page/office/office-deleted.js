@@ -7,7 +7,7 @@ import { ownZone } from './office-time.js';
 import { when } from './office-words.js';
 import { textsOf } from './texts.js';
 
-/** @typedef {{event: string, key: string, name: string, keyTaken: boolean, deletedAt: string, until: string, booked: number, startsAt?: string,
+/** @typedef {{event: string, key: string, name: string, keyTaken: boolean, deletedAt: string, until: string, booked: number, startsAt?: string, endsAt?: string,
  *   timeZone?: string}} DeletedEvent */
 
 const text = textsOf('office');

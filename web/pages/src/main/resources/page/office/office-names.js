@@ -3,7 +3,7 @@ import { timeAt } from './formats.js';
 import { Chart } from './map-chart.js';
 import { placeName } from './map-words.js';
 
-/** @typedef {{key: string, name: string, startsAt?: string, timeZone?: string, calledOff?: boolean, saleState?: string}} Evening */
+/** @typedef {{key: string, name: string, startsAt?: string, endsAt?: string, timeZone?: string, calledOff?: boolean, saleState?: string}} Evening */
 
 const UPCOMING_FRESH_MILLIS = 5000;
 const NAME_FRESH_MILLIS = 60_000;
@@ -18,7 +18,7 @@ export function dateOf({ startsAt, endsAt, timeZone }) {
 
 /**
  * An evening is its name and its date.
- * @param {{name: string, startsAt?: string, timeZone?: string}} evening
+ * @param {{name: string, startsAt?: string, endsAt?: string, timeZone?: string}} evening
  */
 export function eveningName(evening) {
   return [evening.name, dateOf(evening)].filter(Boolean).join(' · ');
@@ -26,7 +26,7 @@ export function eveningName(evening) {
 
 /**
  * What is to come first, then what has no date, then what is over, the latest first.
- * @template {{startsAt?: string, key: string}} E
+ * @template {{startsAt?: string, endsAt?: string, key: string}} E
  * @param {E[]} evenings
  */
 export function byDate(evenings) {
@@ -37,10 +37,11 @@ export function byDate(evenings) {
 
 /**
  * The counter and the door work on after a show has begun.
- * @param {{startsAt?: string}} evening
+ * @param {{startsAt?: string, endsAt?: string}} evening
  */
-function isOver({ startsAt }) {
-  return startsAt !== undefined && Date.parse(startsAt) < Date.now() - 12 * 3_600_000;
+function isOver({ startsAt, endsAt }) {
+  const isRunning = endsAt !== undefined && Date.parse(endsAt) > Date.now();
+  return startsAt !== undefined && !isRunning && Date.parse(startsAt) < Date.now() - 12 * 3_600_000;
 }
 
 /** What people call the evenings and seats that the API knows by keys and labels. */

@@ -12,7 +12,7 @@ const text = textsOf('orders');
 /** So many are named that cannot be chosen for the same reason. */
 const MOST_NAMED = 3;
 
-/** @typedef {{event: string, name: string, startsAt?: string, timeZone?: string, hindrance?: string}} OtherDate */
+/** @typedef {{event: string, name: string, startsAt?: string, endsAt?: string, timeZone?: string, hindrance?: string}} OtherDate */
 
 /** Lets a clerk choose the date, or the other event, to which a buyer is moved; and says why some cannot be chosen. */
 export class OfficeOtherDate extends OfficePart {

@@ -6,7 +6,7 @@ import { textsOf } from './texts.js';
 /**
  * @typedef {{currency: string, currencyDigits: number}} Currency
  * @typedef {{seats: number, booked?: number, paid?: (Currency & {amount: number})[]}} Sales
- * @typedef {Sales & {key: string, name: string, startsAt?: string, timeZone: string, saleState: string, saleStopped: boolean, fenced: boolean, locked?: string,
+ * @typedef {Sales & {key: string, name: string, startsAt?: string, endsAt?: string, timeZone: string, saleState: string, saleStopped: boolean, fenced: boolean, locked?: string,
  *   booked: number, held: number, onSale: number, priceRange?: Currency & {min: number, max: number}, differences?: string[]}} RunDate
  * @typedef {Sales & {key: string, event: string, name: string, picture?: string, dates: RunDate[]}} Run
  */

@@ -34,10 +34,21 @@ public final class DeletionBodies {
       @ApiDoc(value = "The number of booked places.", format = "int64") long booked,
       @ApiDoc(value = "The event's start time; absent if not set.", format = "date-time")
           @Nullable String startsAt,
-      @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone) {
+      @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone,
+      @ApiDoc(value = "The end time; absent if not set.", format = "date-time")
+          @Nullable String endsAt) {
     DeletedEvent withStartOf(Show show) {
       return new DeletedEvent(
-          event, key, name, keyTaken, deletedAt, until, booked, show.startsAt(), show.timeZone());
+          event,
+          key,
+          name,
+          keyTaken,
+          deletedAt,
+          until,
+          booked,
+          show.startsAt(),
+          show.timeZone(),
+          show.endsAt());
     }
   }
 

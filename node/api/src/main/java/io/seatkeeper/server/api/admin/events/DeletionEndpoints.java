@@ -160,6 +160,7 @@ public final class DeletionEndpoints {
         Instant.ofEpochMilli(view.wallMillis() + left).toString(),
         event.counts().booked(),
         null,
+        null,
         null);
   }
 

@@ -311,6 +311,7 @@ public final class EventEndpoints {
         boolean cancelled,
         @Nullable String cell) {
       Instant starts = parser.starts();
+      Instant ends = parser.ends();
       return new Event(
           key,
           name,
@@ -330,7 +331,8 @@ public final class EventEndpoints {
           starts == null ? null : starts.toString(),
           starts == null ? null : parser.zone().getId(),
           cancelled ? true : null,
-          cell);
+          cell,
+          ends == null ? null : ends.toString());
     }
   }
 }

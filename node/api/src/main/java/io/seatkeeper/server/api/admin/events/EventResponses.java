@@ -42,8 +42,9 @@ public final class EventResponses {
           @Nullable String startsAt,
       @ApiDoc("The time zone for displaying the start time.") @Nullable String timeZone,
       @ApiDoc("True if the event is cancelled; otherwise absent.") @Nullable Boolean calledOff,
-      @ApiDoc("The cell that stores it; absent in a cluster without cells.")
-          @Nullable String cell) {}
+      @ApiDoc("The cell that stores it; absent in a cluster without cells.") @Nullable String cell,
+      @ApiDoc(value = "The end time; absent if not set.", format = "date-time")
+          @Nullable String endsAt) {}
 
   /** An event's places, revenue and recent activity on this node. */
   @Json

@@ -100,7 +100,12 @@ public final class RebookingOptions {
       String hindrance = ineligibilityReason(event, found.order(), candidate, show);
       items.add(
           new OtherDate(
-              candidate.key, candidate.name, show.startsAt(), show.timeZone(), hindrance));
+              candidate.key,
+              candidate.name,
+              show.startsAt(),
+              show.timeZone(),
+              hindrance,
+              show.endsAt()));
     }
     items.sort(
         Comparator.comparing(

@@ -69,7 +69,9 @@ public final class RunBodies {
       @ApiDoc(
               "The settings that a change from the requested event would replace. Absent in lists"
                   + " and for locked dates.")
-          @Nullable List<String> differences) {}
+          @Nullable List<String> differences,
+      @ApiDoc(value = "The end time; absent if not set.", format = "date-time")
+          @Nullable String endsAt) {}
 
   @Json
   @ResponseSchema

@@ -122,6 +122,7 @@ final class RunDateReader {
     }
     ShowTimeParser times = ShowTimeParser.of(showOf(event));
     Instant starts = times.starts();
+    Instant ends = times.ends();
     String lock = lockOf(event);
     return new RunDate(
         event.key(),
@@ -138,7 +139,8 @@ final class RunDateReader {
         figures.onSale,
         figures.paid,
         figures.priceRange,
-        lock == null ? differences.apply(event) : null);
+        lock == null ? differences.apply(event) : null,
+        ends == null ? null : ends.toString());
   }
 
   private static Figures count(EventMetadata event, Header header) {

@@ -26,7 +26,9 @@ public final class CorrectionBodies {
               "Why the order cannot be moved to this event: over, called-off, other-group, stopped,"
                   + " other-currency, or was-free (the order was free, but this event is not)."
                   + " Absent if it can be moved.")
-          @Nullable String hindrance) {}
+          @Nullable String hindrance,
+      @ApiDoc(value = "The end time; absent if not set.", format = "date-time")
+          @Nullable String endsAt) {}
 
   @Json
   @ResponseSchema
