@@ -21,6 +21,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AllotmentView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -35,16 +36,21 @@ import io.seatkeeper.server.api.inventory.shows.CopyPlanner.PlannedDate;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copied;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.CopiedEvent;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copies;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventTimeRules;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +68,7 @@ public final class EventCopier {
   private final PromoCodeStore codes;
   private final TaxStore taxes;
   private final CopyPlanner planner;
+  private final TimeSource time;
   private final List<DocumentStore<?>> copiedUnchanged;
 
   EventCopier(
@@ -73,7 +80,9 @@ public final class EventCopier {
       TaxStore taxes,
       DocumentStores stores,
       DataKinds kinds,
-      CopyPlanner planner) {
+      CopyPlanner planner,
+      TimeSource time) {
+    this.time = time;
     this.planner = planner;
     this.assigner = assigner;
     this.dispatcher = dispatcher;
@@ -157,8 +166,8 @@ public final class EventCopier {
    */
   Copied copy(Exchange exchange, EventMetadata event, Copies wanted) throws InterruptedException {
     Original original = event.read((_, seen) -> Original.of(seen));
-    ShowTimeParser parser =
-        ShowTimeParser.of(eventDetails.get(event.workspace(), event.key()).record());
+    Show show = eventDetails.get(event.workspace(), event.key()).record();
+    ShowTimeParser parser = ShowTimeParser.of(show);
     boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());
     List<CopiedEvent> copies = new ArrayList<>();
     List<CopiedEvent> existing = new ArrayList<>();
@@ -167,6 +176,11 @@ public final class EventCopier {
             event,
             wanted,
             (date, position) -> new StepSender(exchange, date.key(), position).hasBegun(date));
+    // A date that has begun is recorded as a draft, because its year or month may be mistyped.
+    Instant now = time.instant();
+    Predicate<PlannedDate> sells =
+        date -> sameSale && original.isSelling() && date.starts().isAfter(now);
+    requireConsistentTimes(show, dates, original.sale, sells);
     for (int position = 0; position < dates.size(); position++) {
       PlannedDate date = dates.get(position);
       (date.exists() ? existing : copies)
@@ -174,17 +188,36 @@ public final class EventCopier {
       if (!date.exists()) {
         StepSender steps = new StepSender(exchange, date.key(), position);
         EventPromoCodes coded =
-            codes.get(event).forCopy(sameSale, time -> parser.shiftToStart(time, date.starts()));
+            codes.get(event).forCopy(sameSale, limit -> parser.shiftToStart(limit, date.starts()));
         createCopy(
             steps,
             event,
             original.withPrices(parser.shiftTiers(original.prices, date.starts())),
             date,
             coded,
-            sameSale && original.isSelling());
+            sells.test(date));
       }
     }
     return new Copied(copies, existing.isEmpty() ? null : existing);
+  }
+
+  /** Judges all dates before the first is created, as if the original were moved to each. */
+  private static void requireConsistentTimes(
+      Show show, List<PlannedDate> dates, EventSale sale, Predicate<PlannedDate> sells) {
+    for (int position = 0; position < dates.size(); position++) {
+      PlannedDate date = dates.get(position);
+      if (date.exists()) {
+        continue;
+      }
+      try {
+        EventTimeRules.requireConsistent(
+            show,
+            ShowTimeParser.of(show).shiftToStart(show, date.starts()),
+            sells.test(date) ? sale.opensAtWallMillis() : Long.MAX_VALUE);
+      } catch (ProblemException rejected) {
+        throw rejected.problem().withPointer("/dates/" + position + "/startsAt").toException();
+      }
+    }
   }
 
   /**

@@ -102,7 +102,8 @@ public final class EventsFeature extends ApiFeature {
             taxes,
             context.stores(),
             kinds,
-            new CopyPlanner(events, eventDetails, runs));
+            new CopyPlanner(events, eventDetails, runs),
+            context.time());
     addRoutes(
         new EventDetailsEndpoints(
                 events,

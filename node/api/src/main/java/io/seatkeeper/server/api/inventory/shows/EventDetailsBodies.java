@@ -135,7 +135,7 @@ public final class EventDetailsBodies {
           List<CopyDate> dates,
       @ApiDoc(
               "Whether the copies are on sale or scheduled like the original event. By default they"
-                  + " are drafts.")
+                  + " are drafts, as dates in the past always are.")
           @Nullable Boolean sameSale,
       @ApiDoc(
               "Whether the copies join the event's placement group, so that buyers can be moved"

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.testsupport.Started;
 import java.util.List;
 import java.util.Map;
@@ -117,5 +118,44 @@ class RunDatesTest {
 
     assertThat(column(run.get(run.first(), "/run"), "dates", "saleState"))
         .containsExactly("draft", "on-sale", "paused", "on-sale", "on-sale");
+  }
+
+  @Test
+  void shouldAddNoDateIfTheSaleOfOneWouldEndBeforeItOpens() {
+    TestShop.open(server, "with-chart");
+    succeeded(server.post("/v1/events", "{\"key\":\"soon\",\"chart\":\"house\",\"draft\":true}"));
+    RunFixture run = new RunFixture(server, "soon", "", "");
+    run.describe("'saleEndsAt':'2099-03-05T17:00:00Z'");
+    run.put("soon", "/sale/schedule", "{'onSaleAt':'2099-03-03T10:00:00Z'}");
+
+    Response response =
+        run.post("/copies", dates("'sameSale':true,", "09T19:30:00Z", "02T19:30:00Z"));
+
+    assertThat(response.body()).contains("before the general sale starts", "/dates/1/startsAt");
+    assertThat(keysOf(run)).containsExactly("soon");
+    succeeded(run.post("/copies", dates("", "02T19:30:00Z")));
+  }
+
+  @Test
+  void shouldAddADateInThePastAsADraft() {
+    RunFixture run = RunFixture.open(server, "history");
+    String dates = dates("'sameSale':true,", "08T19:30:00Z", "09T19:30:00Z");
+
+    Response added = run.post("/copies", dates.replaceFirst("2099", "2020"));
+
+    assertThat(column(added, "items", "key"))
+        .map(key -> run.get(key, "/sale").json("state"))
+        .containsExactly("draft", "on-sale");
+  }
+
+  @Test
+  void shouldListTheEndOfADateOfSeveralDays() {
+    RunFixture run = RunFixture.open(server, "festival");
+    String end = "2099-03-08T23:00:00Z";
+
+    run.describe("'endsAt':'" + end + "'");
+
+    assertThat(run.get(run.first(), "").json("endsAt")).isEqualTo(end);
+    assertThat(column(run.get(run.first(), "/run"), "dates", "endsAt")).startsWith(end, "null");
   }
 }
