@@ -7,11 +7,14 @@ import io.seatkeeper.server.auth.HoldTokenSigner;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.Problems;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects operations that a public key may not perform. */
 public final class PublicKeyRestrictions {
   public static final long MAX_HOLD_MILLIS = 3_600_000;
+
+  private static final Pattern EMAIL_ADDRESS = Pattern.compile("[^@\\s]@[^@\\s]+\\.\\p{L}{2}");
 
   private PublicKeyRestrictions() {}
 
@@ -93,8 +96,14 @@ public final class PublicKeyRestrictions {
     return buyer;
   }
 
-  /** Rejects pseudonyms with the prefix reserved for tokens. */
+  /** Rejects pseudonyms with an email address, or with the prefix reserved for tokens. */
   public static void checkBuyer(String buyer) {
+    if (EMAIL_ADDRESS.matcher(buyer).find()) {
+      throw Problems.invalidValue(
+          "/buyer",
+          "A buyer's pseudonym cannot be an email address, because it could never be erased from"
+              + " the log. Send a customer number, or a keyed hash of the address.");
+    }
     if (buyer.startsWith(HoldTokenSigner.TOKEN_BUYER)) {
       throw Problems.invalidValue(
           "/buyer",

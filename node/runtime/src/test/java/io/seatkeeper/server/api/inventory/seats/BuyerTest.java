@@ -41,6 +41,15 @@ class BuyerTest {
   }
 
   @Test
+  void shouldRejectAnEmailAddressAsAPseudonym() {
+    Response address = server.post("/v1/hold-tokens", "{\"buyer\":\"anna@example.org\"}");
+    Response account = server.post("/v1/hold-tokens", "{\"buyer\":\"4711@shop\"}");
+
+    assertThat(address.code()).isEqualTo("VALUE_INVALID");
+    assertThat(account.status()).isEqualTo(201);
+  }
+
+  @Test
   void shouldStopBuyersInAPauseAndLetThemKeepWhatTheyHold() {
     server.createEvent("paused");
     String token = server.token();
