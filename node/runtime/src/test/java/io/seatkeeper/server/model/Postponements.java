@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** An event moves to a later or an earlier start, while its orders and offers are open. */
+/**
+ * An event moves to a later or an earlier start, while its orders and offers are open. Half of the
+ * steps also play a {@link RunPostponement}.
+ */
 final class Postponements {
   private static final ZoneId ZONE = ZoneId.of("Europe/Zurich");
 
@@ -32,6 +35,9 @@ final class Postponements {
                     && !event.starts.equals(Instant.MAX)
                     && event.starts.isAfter(run.now().plus(FAR)))
         .ifPresent(event -> move(run, event));
+    if (run.random.nextBoolean()) {
+      RunPostponement.play(run);
+    }
   }
 
   private static void move(Run run, Event event) {
@@ -45,7 +51,11 @@ final class Postponements {
     if (hasTwin(run, event, to)) {
       run.refused(owner, "PUT " + EVENT + "/show", details, event.key);
     }
-    details.put("rescheduling", JsonObject.of("allowSameTime", hasTwin(run, event, to)));
+    // A postponement gives a reservation the deadline of today's time zone and payment methods.
+    // Other steps change those, so only RunPostponement lets deadlines follow a later start.
+    List<String> kept = to.isAfter(from) ? List.of("payment-deadlines") : List.of();
+    details.put(
+        "rescheduling", JsonObject.of("allowSameTime", hasTwin(run, event, to), "keep", kept));
 
     JsonObject show =
         run.change(owner, "PUT " + EVENT + "/show", details, event.key).getJsonObject("show");
