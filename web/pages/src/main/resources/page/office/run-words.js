@@ -1,5 +1,5 @@
 // @ts-check
-import { timeAt } from './formats.js';
+import { LONGEST_NIGHT_MILLIS, timeAt } from './formats.js';
 import { money, saleWords, stateOf } from './office-words.js';
 import { textsOf } from './texts.js';
 
@@ -64,8 +64,10 @@ export function dateState(date) {
  */
 export function dateRangeOf(dates) {
   const dated = dates.filter(({ startsAt }) => startsAt);
-  const ends = (/** @type {Intl.DateTimeFormatOptions} */ parts) =>
-    [...new Set([...dated.slice(0, 1), ...dated.slice(-1)].map(({ startsAt = '', timeZone }) => timeAt(startsAt, timeZone, parts)))];
+  const first = dated.slice(0, 1).map(({ startsAt = '', timeZone }) => ({ at: startsAt, timeZone }));
+  const last = dated.slice(-1).map(({ startsAt = '', endsAt = '', timeZone }) =>
+    ({ at: Date.parse(endsAt) - Date.parse(startsAt) > LONGEST_NIGHT_MILLIS ? endsAt : startsAt, timeZone }));
+  const ends = (/** @type {Intl.DateTimeFormatOptions} */ parts) => [...new Set([...first, ...last].map(({ at, timeZone }) => timeAt(at, timeZone, parts)))];
   const days = ends({ day: 'numeric', month: 'short', year: 'numeric' });
   const withinYear = days.length > 1 && ends({ year: 'numeric' }).length === 1;
   return (withinYear ? [ends({ day: 'numeric', month: 'short' })[0], days[1]] : days).join(' – ');

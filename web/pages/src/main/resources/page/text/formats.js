@@ -66,6 +66,9 @@ export function amountOf(amount, currency, digits, shown = digits) {
   return format(`${currency} ${shown}`, () => new Intl.NumberFormat(language, style)).format(amount / 10 ** digits);
 }
 
+/** An event that lasts longer than this is shown with its last day. */
+export const LONGEST_NIGHT_MILLIS = 43_200_000;
+
 /**
  * A time as a venue's clock shows it.
  * @param {string | number} at
@@ -76,7 +79,7 @@ export function amountOf(amount, currency, digits, shown = digits) {
 export function timeAt(at, timeZone, parts, until = '') {
   const [from, to] = [new Date(at), new Date(until)];
   const options = { ...parts, timeZone };
-  return +to - +from > 43_200_000 ? new Intl.DateTimeFormat(written(), options).formatRange(from, to) : from.toLocaleString(written(), options);
+  return +to - +from > LONGEST_NIGHT_MILLIS ? new Intl.DateTimeFormat(written(), options).formatRange(from, to) : from.toLocaleString(written(), options);
 }
 
 /**

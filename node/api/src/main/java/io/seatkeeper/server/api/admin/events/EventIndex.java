@@ -7,6 +7,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
 import io.seatkeeper.server.api.inventory.index.DocumentProjection;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problems;
@@ -43,45 +44,65 @@ public final class EventIndex implements Mirror {
       """
       CREATE TABLE dates (
         document_id INTEGER PRIMARY KEY REFERENCES documents ON DELETE CASCADE,
-        workspace TEXT, key TEXT, starts_at INTEGER, UNIQUE (workspace, key));
+        workspace TEXT, key TEXT, starts_at INTEGER, past_at INTEGER, UNIQUE (workspace, key));
       """;
 
   private static final String EVENTS =
       """
       CREATE TABLE events (
         shard TEXT, number INTEGER, workspace TEXT, key TEXT, name TEXT,
-        plain TEXT, shortened TEXT, starts_at INTEGER, run TEXT, PRIMARY KEY (shard, number));
+        plain TEXT, shortened TEXT, starts_at INTEGER, past_at INTEGER, run TEXT,
+        PRIMARY KEY (shard, number));
       CREATE INDEX by_key ON events (workspace, key);
       CREATE INDEX by_start ON events (workspace, starts_at, key);
       CREATE INDEX by_run ON events (workspace, run, starts_at, key);
+      CREATE INDEX by_end ON events (workspace, past_at, starts_at);
       CREATE TRIGGER dated AFTER INSERT ON dates BEGIN
-        UPDATE events SET starts_at = new.starts_at WHERE workspace = new.workspace AND key = new.key;
+        UPDATE events SET starts_at = new.starts_at, past_at = new.past_at
+        WHERE workspace = new.workspace AND key = new.key;
       END;
       CREATE TRIGGER undated AFTER DELETE ON dates BEGIN
-        UPDATE events SET starts_at = %d WHERE workspace = old.workspace AND key = old.key;
+        UPDATE events SET starts_at = %1$d, past_at = %1$d
+        WHERE workspace = old.workspace AND key = old.key;
       END;
       """
           .formatted(UNDATED);
 
-  /** Staff work on an event for a while after it has begun. */
+  /** Staff work on an event until it ends, and at least this long after it has begun. */
   private static final Duration CURRENT = Duration.ofHours(12);
 
   private static final String BY_START =
       """
       SELECT starts_at, key, plain, shortened FROM events INDEXED BY by_start
-      WHERE workspace = ? AND (starts_at, key) %1$s (?, ?) ORDER BY starts_at %2$s, key %2$s
+      WHERE workspace = ? AND (starts_at, key) %1$s (?, ?) AND (past_at < ?) = ?
+      ORDER BY starts_at %2$s, key %2$s
       """;
 
-  /** Selects each run's first date after a border, or its last date if that is before it. */
-  private static final String RUNS =
+  /** A run's first date that is not past. None of those starts before the fourth parameter. */
+  private static final String NEXT_DATE =
+      """
+      SELECT key FROM events INDEXED BY by_run
+      WHERE workspace = ?1 AND run = listed.run AND starts_at >= ?4 AND past_at >= ?5
+      ORDER BY starts_at, key LIMIT 1
+      """;
+
+  private static final String UPCOMING_RUNS =
       """
       SELECT DISTINCT starts_at, key FROM events AS listed INDEXED BY by_start
-      WHERE workspace = ?1 AND (starts_at, key) %1$s (?2, ?3) AND key = (
-        SELECT key FROM events INDEXED BY by_run
-        WHERE workspace = ?1 AND run = listed.run AND starts_at >= ?4
-        ORDER BY starts_at %2$s, key %2$s LIMIT 1)
-      ORDER BY starts_at %2$s, key %2$s LIMIT ?5
-      """;
+      WHERE workspace = ?1 AND (starts_at, key) > (?2, ?3) AND key = (%s)
+      ORDER BY starts_at, key LIMIT ?6
+      """
+          .formatted(NEXT_DATE);
+
+  private static final String PAST_RUNS =
+      """
+      SELECT DISTINCT starts_at, key FROM events AS listed INDEXED BY by_start
+      WHERE workspace = ?1 AND (starts_at, key) < (?2, ?3) AND key = (
+        SELECT key FROM events INDEXED BY by_run WHERE workspace = ?1 AND run = listed.run
+        ORDER BY starts_at DESC, key DESC LIMIT 1) AND NOT EXISTS (%s)
+      ORDER BY starts_at DESC, key DESC LIMIT ?6
+      """
+          .formatted(NEXT_DATE);
 
   private final ShardRouter shards;
   private final Database database;
@@ -135,16 +156,27 @@ public final class EventIndex implements Mirror {
             EventDetailsStore.KIND.prefix(),
             DATES,
             (sql, id, key, document) -> {
-              String startsAt = eventDetails.documents().parse(document).startsAt();
+              Show show = eventDetails.documents().parse(document);
               sql.update(
-                  "INSERT INTO dates VALUES (?, ?, ?, ?)",
+                  "INSERT INTO dates VALUES (?, ?, ?, ?, ?)",
                   id,
                   document.workspace(),
                   key,
-                  startsAt == null ? UNDATED : Instant.parse(startsAt).toEpochMilli());
+                  show.startsAt() == null ? UNDATED : Instant.parse(show.startsAt()).toEpochMilli(),
+                  pastAtMillis(show));
             }));
     database.addMirror(documents);
     database.addMirror(this);
+  }
+
+  private static long pastAtMillis(Show show) {
+    if (show.startsAt() == null) {
+      return UNDATED;
+    }
+    long earliest = Instant.parse(show.startsAt()).plus(CURRENT).toEpochMilli();
+    return show.endsAt() == null
+        ? earliest
+        : Math.max(earliest, Instant.parse(show.endsAt()).toEpochMilli());
   }
 
   /** Returns a page of distinct keys: a moving event is briefly on two shards. */
@@ -170,10 +202,12 @@ public final class EventIndex implements Mirror {
   record Search(String workspace, boolean past, String text, @Nullable Position after) {}
 
   List<Position> find(Search search, Instant now, int limit) {
-    Position from = startOfPage(search.past, search.after, now);
     List<SearchText> words = SearchText.words(search.text);
     return database.query(
         sql -> {
+          Position from =
+              startOfPage(
+                  search.past, search.after, now, firstCurrentStart(sql, search.workspace, now));
           Set<Position> found = new LinkedHashSet<>();
           sql.scan(
               search.past ? BY_START.formatted("<", "DESC") : BY_START.formatted(">", "ASC"),
@@ -186,7 +220,9 @@ public final class EventIndex implements Mirror {
               },
               search.workspace,
               from.startsAtMillis,
-              from.key);
+              from.key,
+              now.toEpochMilli(),
+              search.past ? 1 : 0);
           return List.copyOf(found);
         });
   }
@@ -194,17 +230,20 @@ public final class EventIndex implements Mirror {
   /** Returns one date of each run. A run is past once all its dates are. */
   public List<Position> findRuns(
       String workspace, boolean past, @Nullable Position after, Instant now, int limit) {
-    Position from = startOfPage(past, after, now);
     return database.query(
-        sql ->
-            sql.list(
-                past ? RUNS.formatted("<", "DESC") : RUNS.formatted(">", "ASC"),
-                row -> new Position(row.getLong(1), row.getString(2)),
-                workspace,
-                from.startsAtMillis,
-                from.key,
-                past ? Long.MIN_VALUE : now.minus(CURRENT).toEpochMilli(),
-                limit));
+        sql -> {
+          long firstCurrent = firstCurrentStart(sql, workspace, now);
+          Position from = startOfPage(past, after, now, firstCurrent);
+          return sql.list(
+              past ? PAST_RUNS : UPCOMING_RUNS,
+              row -> new Position(row.getLong(1), row.getString(2)),
+              workspace,
+              from.startsAtMillis,
+              from.key,
+              firstCurrent,
+              now.toEpochMilli(),
+              limit);
+        });
   }
 
   public List<String> keysOfRun(String workspace, String run) {
@@ -217,8 +256,21 @@ public final class EventIndex implements Mirror {
                 run));
   }
 
-  private static Position startOfPage(boolean past, @Nullable Position after, Instant now) {
-    Position border = new Position(now.minus(CURRENT).toEpochMilli(), "");
+  /** The earliest start of the events that are not past, so that searches can skip history. */
+  private static long firstCurrentStart(Sql sql, String workspace, Instant now)
+      throws SQLException {
+    return sql.queryLong(
+        "SELECT ifnull(min(starts_at), ?) FROM events INDEXED BY by_end"
+            + " WHERE workspace = ? AND past_at >= ?",
+        UNDATED,
+        workspace,
+        now.toEpochMilli());
+  }
+
+  private static Position startOfPage(
+      boolean past, @Nullable Position after, Instant now, long firstCurrentStart) {
+    Position border =
+        new Position(past ? now.minus(CURRENT).toEpochMilli() : firstCurrentStart, "");
     return after != null && (after.compareTo(border) < 0) == past ? after : border;
   }
 
@@ -275,7 +327,8 @@ public final class EventIndex implements Mirror {
       sql.update(
           """
           INSERT INTO events VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7,
-            ifnull((SELECT starts_at FROM dates WHERE workspace = ?3 AND key = ?4), ?8), ?9)
+            ifnull((SELECT starts_at FROM dates WHERE workspace = ?3 AND key = ?4), ?8),
+            ifnull((SELECT past_at FROM dates WHERE workspace = ?3 AND key = ?4), ?8), ?9)
           """,
           shard.name(),
           number,
