@@ -92,6 +92,7 @@ class ModuleArrowsTest {
           "inventory.seats",
           "inventory.charts",
           "inventory.shows",
+          "inventory.undecided",
           "inventory.prices",
           "inventory.texts",
           "inventory.appearance",

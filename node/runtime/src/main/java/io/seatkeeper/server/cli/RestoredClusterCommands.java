@@ -2,7 +2,6 @@ package io.seatkeeper.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.api.admin.reconciliation.EventChange;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.EventChangeConflict;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingEventChange;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingSale;
@@ -12,6 +11,7 @@ import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.json.Json;
 import java.net.URLEncoder;
 import java.time.Duration;

@@ -5,6 +5,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.lifecycle.DataKinds;
@@ -31,7 +32,7 @@ public final class ArchiveFeature extends ApiFeature {
   public ArchiveFeature(ApiContext context, EventDetailsStore eventDetails, DataKinds kinds) {
     this.context = context;
     this.heap = new HeapUsage(context.shards());
-    this.groups = new FinishedGroups(eventDetails);
+    this.groups = new FinishedGroups(eventDetails, context.stores().of(LaterEventChanges.KIND));
     this.documents = new FinishedDocuments(context.shards(), kinds, context.cells().moves());
     schedule(
         scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::archiveFinished));

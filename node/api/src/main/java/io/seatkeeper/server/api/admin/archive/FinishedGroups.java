@@ -11,9 +11,11 @@ import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventSchedule;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +33,7 @@ import java.util.function.Supplier;
  */
 final class FinishedGroups {
   private final EventDetailsStore eventDetails;
+  private final DocumentStore<LaterEventChanges> undecided;
 
   /**
    * By shard. Saves reading the audit log of an event that has not changed since the last round.
@@ -46,7 +49,8 @@ final class FinishedGroups {
     }
   }
 
-  FinishedGroups(EventDetailsStore eventDetails) {
+  FinishedGroups(EventDetailsStore eventDetails, DocumentStore<LaterEventChanges> undecided) {
+    this.undecided = undecided;
     this.eventDetails = eventDetails;
   }
 
@@ -76,6 +80,10 @@ final class FinishedGroups {
   }
 
   private Instant endTime(EventSummary event, Function<EventSummary, Instant> lastChange) {
+    if (!undecided.getResident(event.workspace, event.key).pending().isEmpty()) {
+      // It may have been postponed after a restore point, and the decision changes its sale.
+      return Instant.MAX;
+    }
     Show show = eventDetails.get(event.workspace, event.key).record();
     return endTime(show, event.closed, () -> lastChange.apply(event));
   }

@@ -8,6 +8,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import org.jspecify.annotations.Nullable;

@@ -17,11 +17,13 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.cell.CellMoves;
+import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataIndex;
@@ -167,8 +169,10 @@ public final class BuyerRetentionTask {
     }
     Set<String> events = new TreeSet<>();
     for (DocumentKey key : changed) {
-      if (key.workspace().equals(workspace) && EventDetailsStore.KIND.matches(key.name())) {
-        events.add(EventDetailsStore.KIND.stripPrefix(key.name()));
+      for (DocumentKind<?> kind : List.of(EventDetailsStore.KIND, LaterEventChanges.KIND)) {
+        if (key.workspace().equals(workspace) && kind.matches(key.name())) {
+          events.add(kind.stripPrefix(key.name()));
+        }
       }
     }
     if (!events.isEmpty()) {

@@ -1,9 +1,11 @@
 package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
@@ -31,10 +33,16 @@ public final class AbandonedMails {
   private static final int OTHER_PLACES = 0;
 
   private final Restores restores;
+  private final DocumentStore<LaterEventChanges> undecided;
   private final PersonalDataStore personalData;
   private final MailOutbox outbox;
 
-  AbandonedMails(Restores restores, PersonalDataStore personalData, MailOutbox outbox) {
+  AbandonedMails(
+      Restores restores,
+      DocumentStore<LaterEventChanges> undecided,
+      PersonalDataStore personalData,
+      MailOutbox outbox) {
+    this.undecided = undecided;
     this.restores = restores;
     this.personalData = personalData;
     this.outbox = outbox;
@@ -44,8 +52,22 @@ public final class AbandonedMails {
     return restores.isAbandoned(Instant.parse(mail.at()).toEpochMilli());
   }
 
-  /** Whether an email must wait, because it is about a later sale that is still pending. */
+  /** Whether an email must wait, because it is about something that is still pending. */
   boolean isOnHold(Waiting mail) {
+    return awaitsSale(mail) || awaitsEventChange(mail);
+  }
+
+  /** These emails are composed when they are sent, so they would announce the restored event. */
+  private boolean awaitsEventChange(Waiting mail) {
+    // The kinds of emails to the recipients of transfers have a prefix.
+    String kind = mail.mail().kind();
+    return (kind.endsWith(NotificationService.REMINDER)
+            || kind.endsWith(NotificationService.CHANGED))
+        && restores.isAbandoned(mail.mail().since())
+        && undecided.getResident(mail.workspace(), mail.mail().event()).leavesEventInDoubt();
+  }
+
+  private boolean awaitsSale(Waiting mail) {
     return restores.isAbandoned(mail.mail().since())
         && restores.laterSales().findPending(mail.workspace(), mail.group(), mail.mail().order())
             != null;

@@ -13,6 +13,7 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
@@ -60,6 +61,7 @@ public final class EventReminders {
   private final Shard catalogue;
   private final DocumentStore<Show> details;
   private final EventCancellationStore cancellations;
+  private final DocumentStore<LaterEventChanges> undecided;
   private final PersonalDataStore personalData;
   private final NotificationService notifications;
   private final DocumentStore<Reminder> overrides;
@@ -76,6 +78,7 @@ public final class EventReminders {
       ShardRouter shards,
       DocumentStore<Show> details,
       EventCancellationStore cancellations,
+      DocumentStore<LaterEventChanges> undecided,
       PersonalDataStore personalData,
       NotificationService notifications,
       DocumentStore<Reminder> overrides,
@@ -84,6 +87,7 @@ public final class EventReminders {
     this.catalogue = shards.catalogue();
     this.details = details;
     this.cancellations = cancellations;
+    this.undecided = undecided;
     this.personalData = personalData;
     this.notifications = notifications;
     this.overrides = overrides;
@@ -94,7 +98,11 @@ public final class EventReminders {
             shards,
             personalData,
             time,
-            Triggers.of(EventDetailsStore.KIND, EventCancellationStore.KIND, OVERRIDES)
+            Triggers.of(
+                    EventDetailsStore.KIND,
+                    EventCancellationStore.KIND,
+                    LaterEventChanges.KIND,
+                    OVERRIDES)
                 .withRecords(PersonalDataStore.ORDER)
                 .withOrders(),
             this::remindIfDue);
@@ -150,6 +158,7 @@ public final class EventReminders {
     Instant now = time.instant();
     if (starts == null
         || !starts.isAfter(now)
+        || undecided.getResident(visit.workspace(), visit.key()).leavesEventInDoubt()
         || cancellations.find(visit.workspace(), visit.key()) != null) {
       return null;
     }

@@ -4,6 +4,7 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
@@ -64,7 +65,8 @@ public final class MailsFeature extends ApiFeature {
             context.time());
     PersonalDataStore personalData = context.personalData();
     MailOutbox outbox = new MailOutbox(personalData, context.time());
-    abandonedMails = new AbandonedMails(context.restores(), personalData, outbox);
+    DocumentStore<LaterEventChanges> undecided = context.stores().of(LaterEventChanges.KIND);
+    abandonedMails = new AbandonedMails(context.restores(), undecided, personalData, outbox);
     notifications =
         new NotificationService(
             orders,
@@ -82,6 +84,7 @@ public final class MailsFeature extends ApiFeature {
             context.shards(),
             eventDetails.documents(),
             cancellations,
+            undecided,
             personalData,
             notifications,
             hours,
@@ -153,6 +156,7 @@ public final class MailsFeature extends ApiFeature {
                 context.events(),
                 context.time(),
                 unpaidSearch,
+                context.restores().laterSales(),
                 notifications)
             ::start);
     MailMetrics.register(context.metrics(), outboxSender, task);

@@ -6,8 +6,10 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -16,6 +18,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,13 +47,18 @@ public final class BuyerRetentionPolicy {
   private final TimeSource time;
   private final PersonalDataStore personalData;
   private final EventDetailsStore eventDetails;
+  private final DocumentStore<LaterEventChanges> undecided;
 
   /** A {@link KeepingRule} with the time at which it was set. */
   @io.avaje.jsonb.Json
   record StoredRule(int days, @Nullable Integer invoiceYears, @Nullable Long changedWallMillis) {}
 
   public BuyerRetentionPolicy(
-      PersonalDataStore personalData, EventDetailsStore eventDetails, TimeSource time) {
+      PersonalDataStore personalData,
+      EventDetailsStore eventDetails,
+      DocumentStore<LaterEventChanges> undecided,
+      TimeSource time) {
+    this.undecided = undecided;
     this.personalData = personalData;
     this.eventDetails = eventDetails;
     this.time = time;
@@ -121,11 +129,21 @@ public final class BuyerRetentionPolicy {
     return rule;
   }
 
-  /** Returns the end of retention for an event's buyers; null if the event has no date. */
+  /**
+   * Returns the end of retention for an event's buyers; null if the event has no date. While a
+   * restore leaves two dates possible, the later end counts, and none if either is missing.
+   */
   public @Nullable Instant retentionEnd(String workspace, String event) {
     Show show = eventDetails.get(workspace, event).record();
-    String over = show.endsAt() == null ? show.startsAt() : show.endsAt();
-    return over == null ? null : Instant.parse(over).plus(Duration.ofDays(rule(workspace).days()));
+    Instant last = Instant.MIN;
+    for (Show possible : undecided.getResident(workspace, event).possibleDates(show)) {
+      String over = possible.endsAt() == null ? possible.startsAt() : possible.endsAt();
+      if (over == null) {
+        return null;
+      }
+      last = Collections.max(List.of(last, Instant.parse(over)));
+    }
+    return last.plus(Duration.ofDays(rule(workspace).days()));
   }
 
   /** Adjusts the buyer's event and retention period after an exchange. */

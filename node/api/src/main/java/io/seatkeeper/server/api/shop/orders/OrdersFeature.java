@@ -5,6 +5,7 @@ import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.inventory.seats.HoldRequests;
 import io.seatkeeper.server.api.inventory.seats.HoldTokenIssuer;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
@@ -50,7 +51,12 @@ public final class OrdersFeature extends ApiFeature {
     paymentProcessor = new PaymentProcessor(paymentOrders, context.payments(), context.time());
     onClose(paymentProcessor::close);
     operations = new OrderOperations(orders, paymentProcessor);
-    retention = new BuyerRetentionPolicy(context.personalData(), eventDetails, context.time());
+    retention =
+        new BuyerRetentionPolicy(
+            context.personalData(),
+            eventDetails,
+            context.stores().of(LaterEventChanges.KIND),
+            context.time());
     requiredDetails = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
     opener = new OrderOpener(orders, codeValidator);
     PaymentQueueStatus queueStatus = new PaymentQueueStatus(paymentProcessor);

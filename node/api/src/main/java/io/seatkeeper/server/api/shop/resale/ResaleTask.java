@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
@@ -99,6 +100,7 @@ final class ResaleTask {
             Triggers.of(
                     ResalePolicy.KIND,
                     EventDetailsStore.KIND,
+                    LaterEventChanges.KIND,
                     EventCancellationStore.KIND,
                     PromoCodeStore.KIND,
                     PaymentMethods.KIND,
@@ -112,7 +114,7 @@ final class ResaleTask {
             Triggers.of().withRecords(TicketRecipientStore.KIND, MailOutbox.UNSENT).withOrders(),
             recipients::updateRecipients);
     EventWatcher<Instant> retentionWatcher =
-        watch(Triggers.of(EventDetailsStore.KIND), this::updateRetention);
+        watch(Triggers.of(EventDetailsStore.KIND, LaterEventChanges.KIND), this::updateRetention);
     return PeriodicTask.every(
         scheduler,
         EventWatcher.ROUND_MILLIS,

@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -46,6 +47,7 @@ public final class ResalePolicy {
 
   private final DocumentStore<ResaleSettings> store;
   private final EventDetailsStore eventDetails;
+  private final DocumentStore<LaterEventChanges> undecided;
   private final EventCancellationStore cancellations;
   private final TimeSource time;
 
@@ -58,6 +60,7 @@ public final class ResalePolicy {
     this.eventDetails = eventDetails;
     this.cancellations = cancellations;
     this.store = stores.of(KIND);
+    this.undecided = stores.of(LaterEventChanges.KIND);
   }
 
   /** The settings as the organiser entered them. */
@@ -121,8 +124,18 @@ public final class ResalePolicy {
     return currentSettings(event.workspace(), event.key());
   }
 
+  /** Closing ends offers and returns for good, so it waits for a later date that is pending. */
   private Instant closingTime(String workspace, String event, ResaleSettings settings) {
-    ShowTimeParser show = ShowTimeParser.of(eventDetails.get(workspace, event).record());
+    return undecided
+        .getResident(workspace, event)
+        .possibleDates(eventDetails.get(workspace, event).record())
+        .stream()
+        .map(details -> closingTime(ShowTimeParser.of(details), settings))
+        .max(Instant::compareTo)
+        .orElseThrow();
+  }
+
+  private static Instant closingTime(ShowTimeParser show, ResaleSettings settings) {
     Duration before =
         Duration.ofMinutes(
             Objects.requireNonNullElse(settings.closesMinutesBefore, CLOSES_MINUTES_BEFORE));

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.admin.reconciliation;
+package io.seatkeeper.server.api.inventory.undecided;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.ShardView;
@@ -66,6 +66,19 @@ public record LaterEventChanges(
     return Stream.of(EventChange.values())
         .filter(each -> pending.contains(each.apiName()))
         .toList();
+  }
+
+  /**
+   * The details whose times the event may have once its date is decided. Whatever cannot be undone
+   * must wait for the last of them.
+   */
+  public List<Show> possibleDates(Show current) {
+    return changes().contains(EventChange.DATE) ? List.of(current, later) : List.of(current);
+  }
+
+  /** Whether it is open when, where or whether the event takes place. */
+  public boolean leavesEventInDoubt() {
+    return !changes().isEmpty();
   }
 
   public LaterEventChanges without(EventChange decided) {

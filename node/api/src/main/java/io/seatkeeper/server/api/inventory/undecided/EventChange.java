@@ -1,4 +1,4 @@
-package io.seatkeeper.server.api.admin.reconciliation;
+package io.seatkeeper.server.api.inventory.undecided;
 
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Place;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;

@@ -1,0 +1,159 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestMailServer.Received;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.server.http.TestShop.Opened;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** While a later date is pending, nothing that cannot be undone follows the restored one. */
+@Tag("integration")
+class PendingDateTest {
+  @AutoClose private RestoreFixture scene;
+  private Instant today;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    scene = new RestoreFixture(directory);
+    today = scene.server.time().instant().truncatedTo(ChronoUnit.SECONDS);
+    startIn(scene.gala, 3);
+  }
+
+  @Test
+  void shouldRemindNobodyUntilTheDateIsDecided() throws Exception {
+    scene.send("PUT", "/v1/mails/reminder", "{\"hours\":48}");
+    TestShop other = TestShop.open(scene.server, "other");
+    startIn(other, 3);
+    scene.buy("ada", "Stalls-A-1");
+    buy(other, "grace");
+    restoreBeforePostponement(scene.gala);
+
+    scene.server.advance(Duration.ofHours(36));
+    awaitReminder("grace");
+    assertThat(scene.awaitMails("ada", 1)).noneMatch(PendingDateTest::isReminder);
+
+    scene.decide("discard");
+    awaitReminder("ada");
+  }
+
+  @Test
+  void shouldKeepBuyersUntilTheDateIsDecided() throws Exception {
+    TestShop other = TestShop.open(scene.server, "other");
+    startIn(other, 3);
+    scene.buy("ada", "Stalls-A-1");
+    buy(other, "grace");
+    restoreBeforePostponement(scene.gala);
+
+    scene.server.advance(Duration.ofDays(40));
+    awaitErasure("grace");
+    assertThat(isKnown("ada")).isTrue();
+
+    scene.decide("discard");
+    awaitErasure("ada");
+  }
+
+  @Test
+  void shouldNotArchiveAnEventWhoseDateIsPending() throws Exception {
+    startIn(TestShop.open(scene.server, "other"), 3);
+    restoreBeforePostponement(scene.gala);
+
+    scene.server.advance(Duration.ofDays(150));
+    scene.server.advanceUntil(
+        "the other event is archived", Duration.ofMinutes(1), () -> isArchived("other"));
+
+    assertThat(isArchived("gala")).isFalse();
+  }
+
+  @Test
+  void shouldKeepATicketOfferedBeyondTheRestoredDate() throws Exception {
+    TestResale pending = TestResale.open(scene.server, "club", 1);
+    TestResale other = TestResale.open(scene.server, "other", 1);
+    for (TestResale resale : new TestResale[] {pending, other}) {
+      startIn(resale.shop(), 3);
+      succeeded(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
+    }
+    restoreBeforePostponement(pending.shop());
+
+    scene.server.advance(Duration.ofDays(4));
+    scene.server.advanceUntil(
+        "the other event's return has ended", Duration.ofSeconds(1), () -> !hasOffer("other"));
+
+    assertThat(hasOffer("club")).isTrue();
+  }
+
+  private void restoreBeforePostponement(TestShop shop) throws Exception {
+    scene.markRestorePoint();
+    startIn(shop, 400);
+    scene.restore(false);
+  }
+
+  private void startIn(TestShop shop, int days) {
+    JsonObject show =
+        JsonObject.of(
+            "startsAt",
+            today.plus(Duration.ofDays(days)).toString(),
+            "rescheduling",
+            JsonObject.of("notifyBuyers", false));
+    scene.send("PUT", shop.path("/show"), show.encode());
+  }
+
+  private void buy(TestShop shop, String buyer) {
+    Opened order = shop.order("Stalls-A-1");
+    scene.send(
+        "PUT",
+        shop.path("/orders/" + order.order() + "/buyer"),
+        JsonObject.of("name", "Buyer", "mail", buyer + "@example.org").encode());
+    succeeded(shop.step(order, "payments", "{\"payment\":\"charge-" + buyer + "\"}"));
+    scene.awaitMails(buyer, 1);
+  }
+
+  private static boolean isReminder(Received mail) {
+    return mail.subject().startsWith("Reminder");
+  }
+
+  private void awaitReminder(String buyer) {
+    scene.server.advanceUntil(
+        buyer + " is reminded",
+        Duration.ofSeconds(20),
+        () ->
+            scene.post.emailsTo(buyer + "@example.org").stream()
+                .anyMatch(PendingDateTest::isReminder));
+  }
+
+  private void awaitErasure(String buyer) {
+    scene.server.advanceUntil(buyer + " is erased", Duration.ofHours(1), () -> !isKnown(buyer));
+  }
+
+  private boolean isKnown(String buyer) {
+    String search = JsonObject.of("mail", buyer + "@example.org").encode();
+    return scene.send("POST", "/v1/people/copy", search).body().contains("\"Buyer\"");
+  }
+
+  private boolean isArchived(String key) {
+    return scene
+        .server
+        .shard()
+        .read(view -> Objects.requireNonNull(view.eventByKey(key)).archived());
+  }
+
+  private boolean hasOffer(String key) {
+    return scene
+        .server
+        .shard()
+        .read(view -> !Objects.requireNonNull(view.eventByKey(key)).returnOffers().isEmpty());
+  }
+}
