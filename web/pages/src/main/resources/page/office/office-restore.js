@@ -14,7 +14,8 @@ const PATIENCE_MILLIS = 300_000;
 /** @typedef {{event: string, order: string, change: string, taken: string[], returned: string[], total?: number, currency?: string, digits?: number}} Sale */
 /** @typedef {{event: string, order: string, reason: string}} Conflict */
 /** @typedef {{startsAt?: string, timeZone?: string, place?: {name: string, street?: string, town?: string}}} Details */
-/** @typedef {{event: string, change: string, restored?: Details, later?: Details}} EventChange */
+/** @typedef {{label: string, restored: number, later: number}} Capacity */
+/** @typedef {{event: string, change: string, restored?: Details, later?: Details, capacities?: Capacity[]}} EventChange */
 /** @typedef {{event: string, change: string, reason: string}} EventConflict */
 /** @typedef {{items: Sale[], eventChanges?: EventChange[]}} Pending */
 /** @typedef {{question: string, button: string, action: () => Promise<void>}} Confirmation */
@@ -180,7 +181,7 @@ export class OfficeRestore extends OfficePart {
   }
 
   /** @param {EventChange} pending */
-  renderEventChange({ event, change, restored, later }) {
+  renderEventChange({ event, change, restored, later, capacities = [] }) {
     const conflict = this.eventConflicts.find((each) => each.event === event && each.change === change);
     const names = { change: text(`restore.event.${change}`), event: this.desk.names.of(event) };
     const ask = (/** @type {'apply' | 'discard'} */ decision) => () => this.confirm({
@@ -191,6 +192,7 @@ export class OfficeRestore extends OfficePart {
     return html`<li class="line"><div class="grow">
         <p><strong>${names.change}</strong> · ${names.event}</p>
         ${restored && later ? html`<p class="hint">${describe(change, restored)} → ${describe(change, later)}</p>` : nothing}
+        ${capacities.map((area) => html`<p class="hint">${area.label}: ${number(area.restored)} → ${number(area.later)}</p>`)}
         ${conflict ? html`<p class="notice warn" lang="en">${conflict.reason}</p>` : nothing}</div>
       ${this.owner ? html`<button class="plain apply" ?disabled=${this.busy} @click=${ask('apply')}>${text('restore.apply')}</button>
         <button class="plain discard" ?disabled=${this.busy} @click=${ask('discard')}>${text('restore.discard')}</button>` : nothing}</li>`;

@@ -341,6 +341,8 @@ final class FeatureGraph {
             resale.discardedTransfers(),
             details.eventDetails(),
             rescheduling.rescheduler(),
+            details.runs(),
+            charts.chartUpdater(),
             details.cancellations(),
             events.deleter(),
             events.deletedDocuments()));

@@ -12,6 +12,7 @@ import io.seatkeeper.server.api.admin.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges.LaterCapacity;
 import io.seatkeeper.server.json.Json;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -73,8 +74,8 @@ final class RestoredClusterCommands {
         names = "--change",
         paramLabel = "CHANGE",
         description =
-            "Decides only this change of events: date, venue, cancellation or deletion; can be"
-                + " repeated.")
+            "Decides only this change of events: date, venue, capacity, cancellation or deletion;"
+                + " can be repeated.")
     private @Nullable List<String> changes;
 
     @Override
@@ -109,7 +110,8 @@ final class RestoredClusterCommands {
       List<EventChangeConflict> eventConflicts =
           Objects.requireNonNullElse(result.eventConflicts(), List.of());
       for (EventChangeConflict conflict : eventConflicts) {
-        System.out.println(conflict.event() + " " + conflict.change() + ": " + conflict.reason());
+        System.out.println(
+            conflict.event() + " " + conflict.change() + ": " + printable(conflict.reason()));
       }
       boolean allDecided = result.conflicts().isEmpty() && eventConflicts.isEmpty();
       System.out.println(
@@ -155,6 +157,10 @@ final class RestoredClusterCommands {
     }
 
     private static String describe(PendingEventChange change) {
+      List<LaterCapacity> capacities = change.capacities();
+      if (capacities != null) {
+        return LaterCapacity.describe(capacities);
+      }
       Show later = change.later();
       return later == null
           ? ""

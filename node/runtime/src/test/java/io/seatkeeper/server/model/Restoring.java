@@ -82,7 +82,7 @@ final class Restoring {
       }
       promote(run);
     }
-    Fault.require("a later date or cancellation awaits a decision", undecided.isEmpty(), undecided);
+    Fault.require("a later change of an event awaits a decision", undecided.isEmpty(), undecided);
     run.node.enterAt(null);
     run.node.attachCells();
     forgetCheckouts(run);
@@ -101,6 +101,9 @@ final class Restoring {
         (event, before) -> {
           if (run.ledger.events.contains(event) && !event.starts.equals(before.starts())) {
             changes.add(event.key + " date");
+          }
+          if (run.ledger.events.contains(event) && event.capacity != before.capacity()) {
+            changes.add(event.key + " capacity");
           }
           if (run.ledger.events.contains(event) && event.cancelled && !before.cancelled()) {
             changes.add(event.key + " cancellation");

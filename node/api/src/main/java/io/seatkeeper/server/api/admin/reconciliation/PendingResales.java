@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.reconciliation;
 
+import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.order.ReturnIndex.Offer;
 import io.seatkeeper.core.order.TicketChange;
@@ -11,6 +12,7 @@ import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -107,18 +109,20 @@ final class PendingResales {
   }
 
   /**
-   * The label of an area in which a batch would resell a ticket although channels have room. Their
-   * allocations were smaller when its sales were made.
+   * The label of an area in which a batch would resell a ticket only because the restore has taken
+   * places from it: channels' allocations were smaller when its sales were made, or the raise of
+   * its capacity is still pending.
    */
-  Optional<String> findOverallocatedArea(ShardView shard, List<LaterSale> batch) {
+  Optional<String> findTooSmallArea(
+      ShardView shard, List<LaterSale> batch, Map<String, LaterEventChanges> undecided) {
     for (PlaceKey area : WithheldSeats.areasOf(shard, batch)) {
       AreaForecast forecast = forecast(shard, area, batch, true);
-      if (forecast.resells() && forecast.hasRoomInChannels()) {
-        return Optional.of(
-            Objects.requireNonNull(shard.event(area.event()))
-                .venue()
-                .object(area.object())
-                .label());
+      EventView event = Objects.requireNonNull(shard.event(area.event()));
+      VenueObject object = event.venue().object(area.object());
+      boolean awaitsRaise =
+          undecided.getOrDefault(event.key(), LaterEventChanges.KIND.absent()).raises(object);
+      if (forecast.resells() && (forecast.hasRoomInChannels() || awaitsRaise)) {
+        return Optional.of(object.label());
       }
     }
     return Optional.empty();

@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.admin.reconciliation.WithheldSeats.PlaceKey;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.problem.Problem;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -41,6 +42,7 @@ public final class Reconciliation {
   private final boolean apply;
   private final Shard shard;
   private final List<LaterSale> group;
+  private final Map<String, LaterEventChanges> undecided;
   private final PendingResales resales;
   private final BatchPlanner planner;
   private final Set<String> decided = new HashSet<>();
@@ -49,12 +51,15 @@ public final class Reconciliation {
   /**
    * @param apply false to discard
    * @param pending all of the group, chosen or not
+   * @param undecided the pending changes of events, by key
    */
   public Reconciliation(
       ShardRouter shardRouter,
       CommandDispatcher dispatcher,
       boolean apply,
-      List<LaterSale> pending) {
+      List<LaterSale> pending,
+      Map<String, LaterEventChanges> undecided) {
+    this.undecided = undecided;
     this.dispatcher = dispatcher;
     this.apply = apply;
     this.group = pending;
@@ -286,7 +291,7 @@ public final class Reconciliation {
         .or(
             () ->
                 resales
-                    .findOverallocatedArea(view, batch)
+                    .findTooSmallArea(view, batch, undecided)
                     .map(area -> new Refused(Rejection.AREA_FULL, area)))
         .orElse(null);
   }

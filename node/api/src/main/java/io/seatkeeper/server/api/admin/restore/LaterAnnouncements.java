@@ -8,21 +8,29 @@ import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
+import io.seatkeeper.server.api.inventory.charts.CapacityOverrides;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges.LaterCapacity;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.problem.Problem;
+import io.seatkeeper.server.ticketing.run.RunKeys;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +45,11 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   void holdForDecision(BackupEvents restored, BackupEvents laterEvents) throws IOException {
     // Going live ends the test events. A restore to before that has nothing else to keep.
     boolean wentLive = later.workspaces().size() > cluster.catalogue().workspaces().size();
+    Map<List<String>, List<EventView>> runs =
+        laterEvents.all().stream()
+            .filter(found -> !found.log().isEmpty() && !found.event().deleted())
+            .map(LocatedEvent::event)
+            .collect(Collectors.groupingBy(LaterAnnouncements::runOf));
     for (LocatedEvent start : restored.all()) {
       EventView event = start.event();
       LocatedEvent found = laterEvents.find(event.event());
@@ -45,9 +58,8 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
       if (event.deleted() || (deleted && wentLive)) {
         continue;
       }
-      holdChanges(start, end);
+      holdChanges(start, end, runs.getOrDefault(runOf(event), List.of()));
       if (end != null && !deleted) {
-        noteChangedCapacities(event, end);
         noteSentMessages(event);
       }
     }
@@ -55,8 +67,10 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
 
   /**
    * @param end null if the event was purged
+   * @param run the dates of its run at the end of the backup
    */
-  private void holdChanges(LocatedEvent start, @Nullable EventView end) throws IOException {
+  private void holdChanges(LocatedEvent start, @Nullable EventView end, List<EventView> run)
+      throws IOException {
     EventView event = start.event();
     Show restored =
         Objects.requireNonNullElse(
@@ -66,17 +80,21 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
         read(cluster.catalogue(), EventCancellationStore.KIND, event) == null
             ? read(later, EventCancellationStore.KIND, end)
             : null;
+    List<LaterCapacity> capacities = new ArrayList<>(changedCapacities(event, end));
     Set<EventChange> changes = EnumSet.noneOf(EventChange.class);
     for (EventChange change : EventChange.values()) {
       boolean happened =
           switch (change) {
             case DATE, VENUE -> change.separates(restored, shown);
+            case CAPACITY -> !capacities.isEmpty();
             case CANCELLATION -> cancellation != null;
             case DELETION -> end == null || end.deleted();
           };
       if (happened) {
         changes.add(change);
-        addNotice(event, describe(change, restored, shown) + ". It sells nothing until you decide");
+        addNotice(
+            event,
+            describe(change, restored, shown, capacities) + ". It sells nothing until you decide");
       }
     }
     if (changes.isEmpty()) {
@@ -87,6 +105,16 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
         Objects.requireNonNullElse(
             read(cluster.catalogue(), LaterEventChanges.KIND, event),
             LaterEventChanges.KIND.absent());
+    List<String> sameTimeAs =
+        changes.contains(EventChange.DATE)
+            ? findSameTimeDates(event, shown, run)
+            : earlier.sameTimeAs();
+    if (earlier.changes().contains(EventChange.CAPACITY)) {
+      List<String> labels = capacities.stream().map(LaterCapacity::label).toList();
+      earlier.capacities().stream()
+          .filter(area -> !labels.contains(area.label()))
+          .forEach(capacities::add);
+    }
     Show announced = shown;
     for (EventChange change : earlier.changes()) {
       announced = changes.add(change) ? change.applyTo(announced, earlier.later()) : announced;
@@ -99,7 +127,10 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
             restored,
             announced,
             cancellation == null ? earlier.cancellation() : cancellation,
-            sale.stopped() ? earlier.saleState() : sale.state().name()));
+            sale.stopped() ? earlier.saleState() : sale.state().name(),
+            capacities,
+            sameTimeAs,
+            earlier.displacedBy()));
   }
 
   private void stopSale(LocatedEvent start, LaterEventChanges changes) throws IOException {
@@ -117,11 +148,15 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     }
   }
 
-  private static String describe(EventChange change, Show restored, Show later) {
+  private static String describe(
+      EventChange change, Show restored, Show later, List<LaterCapacity> capacities) {
     return switch (change) {
       case DATE, VENUE ->
           "got another %s after the restore point (%s), and is back to what it was (%s)"
               .formatted(change.apiName(), change.describe(later), change.describe(restored));
+      case CAPACITY ->
+          "got another capacity after the restore point (%s), and is back to what it was"
+              .formatted(LaterCapacity.describe(capacities));
       case CANCELLATION -> "was cancelled after the restore point";
       case DELETION -> "was deleted after the restore point";
     };
@@ -140,22 +175,42 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     return DocumentStore.read(catalogue, event.workspace(), name, kind.type());
   }
 
-  private void noteChangedCapacities(EventView event, EventView end) {
-    if (event.chartVersion() == end.chartVersion()) {
-      return;
+  /**
+   * An area that was removed later is a change of the chart, which returns to the restore point.
+   */
+  private static List<LaterCapacity> changedCapacities(EventView event, @Nullable EventView end) {
+    if (end == null || event.chartVersion() == end.chartVersion()) {
+      return List.of();
     }
+    List<LaterCapacity> changed = new ArrayList<>();
     Venue venue = event.venue();
     for (int area = 0; area < venue.areaCount(); area++) {
-      int object = venue.objectOfArea(area);
-      VenueObject before = venue.object(object);
-      int after = end.venue().object(object).capacity();
-      if (after != before.capacity()) {
-        addNotice(
-            event,
-            "had the capacity of %s changed to %s after the restore point, and is back to %s. To keep the change, pause its sale, repeat the change, and then reconcile"
-                .formatted(before.label(), after, before.capacity()));
+      VenueObject before = venue.object(venue.objectOfArea(area));
+      int after = CapacityOverrides.capacityOf(end.venue(), before.label());
+      if (!before.isRemoved() && after > 0 && after != before.capacity()) {
+        changed.add(new LaterCapacity(before.label(), before.capacity(), after));
       }
     }
+    return changed;
+  }
+
+  /** The other dates of an event's run that start with it at the end of the backup. */
+  private List<String> findSameTimeDates(EventView event, Show shown, List<EventView> run) {
+    Instant starts = ShowTimeParser.of(shown).starts();
+    return run.stream()
+        .filter(other -> starts != null && other.event() != event.event())
+        .filter(other -> read(later, EventCancellationStore.KIND, other) == null)
+        .filter(
+            other -> {
+              Show show = read(later, EventDetailsStore.KIND, other);
+              return show != null && Objects.equals(starts, ShowTimeParser.of(show).starts());
+            })
+        .map(EventView::key)
+        .toList();
+  }
+
+  private static List<String> runOf(EventView event) {
+    return List.of(event.workspace(), RunKeys.of(event.key()));
   }
 
   private void noteSentMessages(EventView event) {

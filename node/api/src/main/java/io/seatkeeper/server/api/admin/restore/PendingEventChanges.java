@@ -2,15 +2,20 @@ package io.seatkeeper.server.api.admin.restore;
 
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 
+import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.admin.events.EventDeleter;
+import io.seatkeeper.server.api.admin.reconciliation.LaterStarts;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.EventChangeConflict;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.PendingEventChange;
+import io.seatkeeper.server.api.inventory.charts.CapacityOverrides;
+import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -24,17 +29,19 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges.LaterCapacity;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.problem.ProblemException;
-import io.seatkeeper.server.ticketing.run.RunKeys;
-import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides the changes of events that followed a restore point, and resumes their sales. A decision
@@ -47,6 +54,8 @@ record PendingEventChanges(
     LaterSales laterSales,
     EventDetailsStore eventDetails,
     EventRescheduler rescheduler,
+    LaterStarts starts,
+    EventChartUpdater charts,
     EventCancellationStore cancellations,
     EventDeleter deleter,
     DeletedEventDocuments deletedDocuments,
@@ -69,10 +78,34 @@ record PendingEventChanges(
                 stored.name(),
                 change.apiName(),
                 ofDetails ? undecided.restored() : null,
-                ofDetails ? undecided.later() : null));
+                ofDetails ? undecided.later() : null,
+                change == EventChange.CAPACITY ? undecided.capacities() : null));
       }
     }
     return items;
+  }
+
+  /** A workspace's pending changes, by the key of their event. */
+  Map<String, LaterEventChanges> byEvent(String workspace) {
+    return store.list(workspace).values().stream()
+        .collect(Collectors.toMap(Versioned::name, Versioned::record));
+  }
+
+  /**
+   * Raises capacities ahead of the later sales that need the places. The changes stay pending until
+   * {@link #applyOrDiscard}, which also reduces capacities and reports conflicts.
+   */
+  void raiseCapacities(String workspace, BiPredicate<String, EventChange> chosen)
+      throws InterruptedException {
+    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
+      if (stored.record().changes().contains(EventChange.CAPACITY)
+          && chosen.test(stored.name(), EventChange.CAPACITY)) {
+        EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), stored.name());
+        if (event != null) {
+          var _ = changeCapacities(event, stored.record(), area -> area.later() > area.restored());
+        }
+      }
+    }
   }
 
   /**
@@ -80,15 +113,29 @@ record PendingEventChanges(
    */
   Result applyOrDiscard(String workspace, boolean apply, BiPredicate<String, EventChange> chosen)
       throws InterruptedException {
+    Result first = decideAll(workspace, apply, chosen);
+    if (!apply || first.decided == 0 || first.conflicts.isEmpty()) {
+      return first;
+    }
+    // A cancellation or deletion may have freed the time that another date needs.
+    Result second = decideAll(workspace, true, chosen);
+    return new Result(first.decided + second.decided, second.conflicts);
+  }
+
+  private Result decideAll(String workspace, boolean apply, BiPredicate<String, EventChange> chosen)
+      throws InterruptedException {
     int decided = 0;
     List<EventChangeConflict> conflicts = new ArrayList<>();
-    List<Versioned<LaterEventChanges>> all = List.copyOf(store.list(workspace).values());
-    for (Versioned<LaterEventChanges> stored : all) {
+    for (Versioned<LaterEventChanges> stored : store.list(workspace).values()) {
       String key = stored.name();
+      if (stored.record().pending().isEmpty()) {
+        // An earlier request failed after it had recorded the last decision.
+        finish(workspace, key, stored.record());
+      }
       for (EventChange change : stored.record().changes()) {
         if (chosen.test(key, change)) {
           String conflict =
-              decide(workspace, key, change, apply, takesVacatedTime(stored, all, chosen));
+              decide(workspace, key, change, apply, date -> chosen.test(date, EventChange.DATE));
           if (conflict.isEmpty()) {
             decided++;
           } else {
@@ -100,35 +147,13 @@ record PendingEventChanges(
     return new Result(decided, conflicts);
   }
 
-  /**
-   * Whether another date of the run leaves the later start in the same decision, as when a whole
-   * run was postponed or two dates were swapped.
-   */
-  private static boolean takesVacatedTime(
-      Versioned<LaterEventChanges> date,
-      List<Versioned<LaterEventChanges>> all,
-      BiPredicate<String, EventChange> chosen) {
-    Instant wanted = startOf(date.record().later());
-    return wanted != null
-        && all.stream()
-            .filter(other -> wanted.equals(startOf(other.record().restored())))
-            .filter(other -> !wanted.equals(startOf(other.record().later())))
-            .filter(other -> other.record().changes().contains(EventChange.DATE))
-            .map(Versioned::name)
-            .anyMatch(
-                key ->
-                    RunKeys.of(key).equals(RunKeys.of(date.name()))
-                        && chosen.test(key, EventChange.DATE));
-  }
-
-  private static @Nullable Instant startOf(Show show) {
-    String start = show.startsAt();
-    return start == null ? null : Instant.parse(start);
-  }
-
   /** Returns why the change stays pending; empty if it does not. */
   private String decide(
-      String workspace, String key, EventChange change, boolean apply, boolean allowSameTime)
+      String workspace,
+      String key,
+      EventChange change,
+      boolean apply,
+      Predicate<String> chosenDates)
       throws InterruptedException {
     EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), key);
     if (event == null) {
@@ -137,29 +162,47 @@ record PendingEventChanges(
       return "";
     }
     LaterEventChanges undecided = store.get(workspace, key).record();
-    String conflict = apply ? apply(event, change, undecided, allowSameTime) : "";
+    String conflict = "";
+    if (apply) {
+      conflict = apply(event, change, undecided, chosenDates);
+    } else if (change == EventChange.DATE) {
+      conflict = starts.findDiscardConflict(workspace, key);
+    }
     if (!conflict.isEmpty()) {
       return conflict;
     }
-    boolean deleted = apply && change == EventChange.DELETION;
     LaterEventChanges left = store.update(workspace, key, each -> each.without(change)).record();
-    if (left.pending().isEmpty()) {
-      store.delete(workspace, key);
-    }
-    if (deleted) {
+    if (apply && change == EventChange.DELETION) {
+      if (left.pending().isEmpty()) {
+        store.delete(workspace, key);
+      }
       deletedDocuments.releaseKey(event);
     } else if (left.pending().isEmpty()) {
-      resume(event, undecided);
+      finish(workspace, key, undecided);
     }
     return "";
   }
 
+  /** The document is removed last, so that the next request resumes the sale after a failure. */
+  private void finish(String workspace, String key, LaterEventChanges decided)
+      throws InterruptedException {
+    EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), key);
+    if (event != null) {
+      resume(event, decided);
+    }
+    store.delete(workspace, key);
+  }
+
   private String apply(
-      EventMetadata event, EventChange change, LaterEventChanges undecided, boolean allowSameTime)
+      EventMetadata event,
+      EventChange change,
+      LaterEventChanges undecided,
+      Predicate<String> chosenDates)
       throws InterruptedException {
     try {
       return switch (change) {
-        case DATE, VENUE -> changeDetails(event, change, undecided, allowSameTime);
+        case DATE, VENUE -> changeDetails(event, change, undecided, chosenDates);
+        case CAPACITY -> changeCapacities(event, undecided, _ -> true);
         case CANCELLATION -> {
           var _ =
               cancellations.cancel(
@@ -177,7 +220,10 @@ record PendingEventChanges(
   }
 
   private String changeDetails(
-      EventMetadata event, EventChange change, LaterEventChanges undecided, boolean allowSameTime)
+      EventMetadata event,
+      EventChange change,
+      LaterEventChanges undecided,
+      Predicate<String> chosenDates)
       throws InterruptedException {
     Show current = eventDetails.get(event.workspace(), event.key()).record();
     if (change.separates(current, undecided.restored())) {
@@ -185,10 +231,37 @@ record PendingEventChanges(
           ? "The event's %s has been changed since the restore.".formatted(change.apiName())
           : "";
     }
+    boolean allowSameTime =
+        change == EventChange.DATE && starts.claim(event.workspace(), event.key(), chosenDates);
     // Whoever made the change has already notified buyers or declined.
     Rescheduling asAnnounced = new Rescheduling(KEPT_TIMES, false, allowSameTime);
     var _ = rescheduler.change(event, show -> change.applyTo(show, undecided.later()), asAnnounced);
     return "";
+  }
+
+  private String changeCapacities(
+      EventMetadata event, LaterEventChanges undecided, Predicate<LaterCapacity> included)
+      throws InterruptedException {
+    Venue venue = event.read((_, seen) -> seen.venue());
+    Map<String, Integer> wanted = new HashMap<>();
+    for (LaterCapacity area : undecided.capacities()) {
+      int current = CapacityOverrides.capacityOf(venue, area.label());
+      if (current != area.restored() && current != area.later()) {
+        return "The capacity of %s has been changed since the restore.".formatted(area.label());
+      }
+      if (current != area.later() && included.test(area)) {
+        wanted.put(area.label(), area.later());
+      }
+    }
+    try {
+      if (!wanted.isEmpty()) {
+        var _ = charts.setCapacities(event, wanted);
+      }
+      return "";
+    } catch (ProblemException rejected) {
+      // Only the primary cell numbers chart versions. Its absence must not hold up other decisions.
+      return rejected.problem().detail();
+    }
   }
 
   private String delete(EventMetadata event) throws InterruptedException {
@@ -205,7 +278,6 @@ record PendingEventChanges(
     return "";
   }
 
-  /** After a failure here, the sale stays stopped until staff resume it. */
   private void resume(EventMetadata event, LaterEventChanges decided) throws InterruptedException {
     if (cancellations.find(event.workspace(), event.key()) != null) {
       trySubmit(event, new SetSaleState(event.number(), SaleState.CLOSED));
@@ -220,13 +292,21 @@ record PendingEventChanges(
     if (before == null) {
       return;
     }
+    EventSale sale = event.read((_, seen) -> seen.sale());
+    if (!sale.stopped()) {
+      return;
+    }
+    SaleState state = SaleState.valueOf(before);
+    if (state == SaleState.DRAFT && sale.withEnded(false).state() == SaleState.PAUSED) {
+      // The draft has been given a schedule meanwhile, which only the stop has kept from applying.
+      state = SaleState.SCHEDULED;
+    }
     // A sale that its end time has closed takes no other state, but may reopen with a later date.
-    boolean ended = event.read((_, seen) -> seen.sale().mayReopen());
-    if (ended) {
+    if (sale.mayReopen()) {
       trySubmit(event, new SetSaleEnded(event.number(), false));
     }
-    trySubmit(event, new SetSaleState(event.number(), SaleState.valueOf(before)));
-    if (ended) {
+    trySubmit(event, new SetSaleState(event.number(), state));
+    if (sale.mayReopen()) {
       trySubmit(event, new SetSaleEnded(event.number(), true));
     }
   }

@@ -18,6 +18,7 @@ import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.shop.mails.AbandonedMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -35,13 +36,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Decides a workspace's pending later sales and then its changes of events, and records the
- * decisions. Not for event loops.
+ * decisions. Only the raise of a capacity precedes the sales. Not for event loops.
  */
 final class PendingSales {
   private static final int MAX_CONFLICTS = 1_000;
@@ -116,6 +118,12 @@ final class PendingSales {
         sale ->
             (event == null || event.equals(sale.eventKey()))
                 && (all || references.contains(sale.reference()));
+    BiPredicate<String, EventChange> wantedChange =
+        (key, change) -> (event == null || event.equals(key)) && (all || changes.contains(change));
+    if (apply) {
+      eventChanges.raiseCapacities(workspace, wantedChange);
+    }
+    Map<String, LaterEventChanges> undecided = eventChanges.byEvent(workspace);
     List<LaterSale> decided = new ArrayList<>();
     List<SaleConflict> conflicts = new ArrayList<>();
     List<Reconciliation> reconciliations = new ArrayList<>();
@@ -125,7 +133,8 @@ final class PendingSales {
       if (chosen.isEmpty()) {
         continue;
       }
-      Reconciliation reconciliation = new Reconciliation(shards, dispatcher, apply, group);
+      Reconciliation reconciliation =
+          new Reconciliation(shards, dispatcher, apply, group, undecided);
       reconciliations.add(reconciliation);
       Map<String, String> reasons = reconciliation.applyOrDiscard(chosen);
       for (LaterSale sale : chosen) {
@@ -144,11 +153,7 @@ final class PendingSales {
       reconciliation.releaseLeftovers(pending);
     }
     PendingEventChanges.Result changed =
-        eventChanges.applyOrDiscard(
-            workspace,
-            apply,
-            (key, change) ->
-                (event == null || event.equals(key)) && (all || changes.contains(change)));
+        eventChanges.applyOrDiscard(workspace, apply, wantedChange);
     return new ReconciliationResult(
         decided.size() + changed.decided(),
         (long) pending.size() + eventChanges.list(workspace).size(),
@@ -161,7 +166,9 @@ final class PendingSales {
         .filter(change -> change.apiName().equals(name))
         .findFirst()
         .orElseThrow(
-            () -> Problems.invalidValue("/changes", "Use date, venue, cancellation or deletion."));
+            () ->
+                Problems.invalidValue(
+                    "/changes", "Use date, venue, capacity, cancellation or deletion."));
   }
 
   /** Returns the references both as typed and normalised. */

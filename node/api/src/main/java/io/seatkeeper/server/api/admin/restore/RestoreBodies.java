@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges.LaterCapacity;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -45,10 +46,12 @@ public final class RestoreBodies {
       "A change of an event after the restore point. The event sells nothing until it is decided.")
   public record PendingEventChange(
       @ApiDoc("The event's key.") String event,
-      @ApiDoc("The change: date, venue, cancellation or deletion.") String change,
+      @ApiDoc("The change: date, venue, capacity, cancellation or deletion.") String change,
       @ApiDoc("For a date or venue: the event's details at the restore point.")
           @Nullable Show restored,
-      @ApiDoc("For a date or venue: its details at the end of the backup.") @Nullable Show later) {}
+      @ApiDoc("For a date or venue: its details at the end of the backup.") @Nullable Show later,
+      @ApiDoc("For a capacity: the standing areas that it concerns.")
+          @Nullable List<LaterCapacity> capacities) {}
 
   @Json
   @ResponseSchema
@@ -76,8 +79,8 @@ public final class RestoreBodies {
                   + " decided.")
           @FieldLimits(min = 1, max = 1000, maxItemLength = 64)
           @Nullable List<String> orders,
-      @ApiDoc("Only these changes of events: date, venue, cancellation or deletion.")
-          @FieldLimits(min = 1, max = 4, maxItemLength = 16)
+      @ApiDoc("Only these changes of events: date, venue, capacity, cancellation or deletion.")
+          @FieldLimits(min = 1, max = 5, maxItemLength = 16)
           @Nullable List<String> changes) {}
 
   @Json
@@ -94,7 +97,7 @@ public final class RestoreBodies {
   @ResponseSchema
   public record EventChangeConflict(
       @ApiDoc("The event's key.") String event,
-      @ApiDoc("The change: date, venue, cancellation or deletion.") String change,
+      @ApiDoc("The change: date, venue, capacity, cancellation or deletion.") String change,
       @ApiDoc("A sentence that explains the conflict.") String reason) {}
 
   @Json

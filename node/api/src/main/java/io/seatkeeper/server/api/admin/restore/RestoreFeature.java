@@ -3,11 +3,14 @@ package io.seatkeeper.server.api.admin.restore;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.admin.events.EventDeleter;
+import io.seatkeeper.server.api.admin.reconciliation.LaterStarts;
 import io.seatkeeper.server.api.admin.reconciliation.StoppedSaleGuard;
+import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
@@ -31,6 +34,8 @@ public final class RestoreFeature extends ApiFeature {
       DiscardedTransfers transfers,
       EventDetailsStore eventDetails,
       EventRescheduler rescheduler,
+      RunSchedule runs,
+      EventChartUpdater charts,
       EventCancellationStore cancellations,
       EventDeleter deleter,
       DeletedEventDocuments deletedDocuments) {
@@ -45,6 +50,8 @@ public final class RestoreFeature extends ApiFeature {
             restores.laterSales(),
             eventDetails,
             rescheduler,
+            new LaterStarts(undecided, runs),
+            charts,
             cancellations,
             deleter,
             deletedDocuments,

@@ -68,7 +68,7 @@ public record CapacityOverrides(List<AreaOverride> areas) {
   }
 
   /** Returns 0 if the venue has no such standing area. */
-  static int capacityOf(Venue venue, String label) {
+  public static int capacityOf(Venue venue, String label) {
     int object = venue.indexOf(label);
     return object < 0 || venue.areaOf(object) < 0 ? 0 : venue.object(object).capacity();
   }

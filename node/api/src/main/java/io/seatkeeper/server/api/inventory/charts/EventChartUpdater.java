@@ -63,7 +63,7 @@ public final class EventChartUpdater {
   }
 
   /** Switches an event to a copy of its own chart version with other capacities, by label. */
-  Reply setCapacities(EventMetadata metadata, Map<String, Integer> capacities)
+  public Reply setCapacities(EventMetadata metadata, Map<String, Integer> capacities)
       throws InterruptedException {
     return changeInTurn(metadata, current -> resize(current, metadata, capacities));
   }

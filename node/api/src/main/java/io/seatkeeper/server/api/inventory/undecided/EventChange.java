@@ -10,10 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A change of an event that its buyers may know of, so that a restore must not undo it unasked. */
+/** A change of an event that its buyers may rely on, so that a restore must not undo it unasked. */
 public enum EventChange {
   DATE,
   VENUE,
+  CAPACITY,
   CANCELLATION,
   DELETION;
 
@@ -44,7 +45,7 @@ public enum EventChange {
                       place.name(),
                       Objects.requireNonNullElse(place.street(), ""),
                       Objects.requireNonNullElse(place.town(), ""));
-          case CANCELLATION, DELETION -> Stream.empty();
+          case CAPACITY, CANCELLATION, DELETION -> Stream.empty();
         };
     return facts.filter(fact -> !fact.isEmpty()).collect(Collectors.joining(", "));
   }

@@ -1,10 +1,13 @@
 package io.seatkeeper.server.api.inventory.undecided;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -15,6 +18,8 @@ import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param later its details at the end of the backup
  * @param cancellation null unless it was cancelled later
  * @param saleState the state in which the sale resumes; null if it was stopped already
+ * @param capacities the standing areas whose capacity changed
+ * @param sameTimeAs the other dates of its run that had its later start at the end of the backup
+ * @param displacedBy the date of its run that was given its restored start by an applied change
  */
 @Json
 public record LaterEventChanges(
@@ -34,19 +42,42 @@ public record LaterEventChanges(
     Show restored,
     Show later,
     @Nullable CalledOff cancellation,
-    @Nullable String saleState) {
+    @Nullable String saleState,
+    List<LaterCapacity> capacities,
+    List<String> sameTimeAs,
+    @Nullable String displacedBy) {
 
   public static final DocumentKind<LaterEventChanges> KIND =
       new DocumentKind<>(
           "undecided/",
           LaterEventChanges.class,
-          new LaterEventChanges(List.of(), Show.NONE, Show.NONE, null, null),
+          new LaterEventChanges(
+              List.of(), Show.NONE, Show.NONE, null, null, List.of(), List.of(), null),
           new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
           Location.CELL,
           OnGoLive.SKIP,
           OnRestore.CUSTOM,
           Archiving.NEVER,
           QuotaClass.ESSENTIAL);
+
+  public LaterEventChanges {
+    // Earlier builds did not store these.
+    capacities = List.copyOf(Objects.requireNonNullElse(capacities, List.of()));
+    sameTimeAs = List.copyOf(Objects.requireNonNullElse(sameTimeAs, List.of()));
+  }
+
+  @Json
+  @ResponseSchema("A standing area whose capacity changed after the restore point.")
+  public record LaterCapacity(
+      @ApiDoc("The area's label.") String label,
+      @ApiDoc("Its capacity at the restore point.") int restored,
+      @ApiDoc("Its capacity at the end of the backup.") int later) {
+    public static String describe(List<LaterCapacity> areas) {
+      return areas.stream()
+          .map(area -> "%s from %s to %s".formatted(area.label, area.restored, area.later))
+          .collect(Collectors.joining(", "));
+    }
+  }
 
   /** The number of pending changes in all workspaces. */
   public static long countIn(ShardView catalogue) {
@@ -78,11 +109,24 @@ public record LaterEventChanges(
 
   /** Whether it is open when, where or whether the event takes place. */
   public boolean leavesEventInDoubt() {
-    return !changes().isEmpty();
+    return changes().stream().anyMatch(change -> change != EventChange.CAPACITY);
+  }
+
+  /** Whether a pending change would give an area more places than it has. */
+  public boolean raises(VenueObject area) {
+    return changes().contains(EventChange.CAPACITY)
+        && capacities.stream()
+            .anyMatch(each -> each.label.equals(area.label()) && each.later > area.capacity());
   }
 
   public LaterEventChanges without(EventChange decided) {
     List<String> left = pending.stream().filter(name -> !name.equals(decided.apiName())).toList();
-    return new LaterEventChanges(left, restored, later, cancellation, saleState);
+    return new LaterEventChanges(
+        left, restored, later, cancellation, saleState, capacities, sameTimeAs, displacedBy);
+  }
+
+  public LaterEventChanges withDisplacedBy(String date) {
+    return new LaterEventChanges(
+        pending, restored, later, cancellation, saleState, capacities, sameTimeAs, date);
   }
 }

@@ -106,7 +106,7 @@ class ClusterRestoreTest {
   }
 
   @Test
-  void shouldSayHowToApplySalesBeyondTheRestoredCapacity() throws Exception {
+  void shouldRaiseALaterCapacityBeforeTheSalesThatNeedIt() throws Exception {
     setCapacity("gala", 2);
     scene.markRestorePoint();
     setCapacity("gala", 5);
@@ -114,11 +114,46 @@ class ClusterRestoreTest {
 
     ClusterRestore.Report report = scene.restore(false);
 
-    assertThat(scene.decide("apply").number("pending")).isEqualTo(1);
-    scene.send("PUT", "/v1/events/gala/sale/state", "{\"state\":\"paused\"}");
-    setCapacity("gala", 5);
     assertThat(scene.decide("apply").number("pending")).isZero();
-    assertThat(report.notices()).singleElement().asString().contains("Floor", "to 5", "back to 2");
+    assertThat(report.notices()).singleElement().asString().contains("Floor from 2 to 5");
+  }
+
+  @Test
+  void shouldSellNothingBeyondALaterReductionOfACapacity() throws Exception {
+    setCapacity("gala", 5);
+    bookFloor("gala", 4);
+    scene.markRestorePoint();
+    scene.send("POST", "/v1/events/gala/releases", floor("sold", 3));
+    setCapacity("gala", 2);
+    scene.restore(false);
+    assertThat(scene.get("/v1/restore/later-sales").body())
+        .contains("\"capacities\":[{\"label\":\"Floor\",\"restored\":5,\"later\":2}]");
+    assertThat(scene.server.post("/v1/events/gala/bookings", floor("new", 1)).code())
+        .isEqualTo("SALE_STOPPED");
+
+    assertThat(scene.decide("apply").number("pending")).isZero();
+
+    assertThat(scene.server.post("/v1/events/gala/bookings", floor("new", 2)).code())
+        .isEqualTo("AREA_FULL");
+    scene.send("POST", "/v1/events/gala/bookings", floor("new", 1));
+  }
+
+  @Test
+  void shouldNotOverwriteACapacityThatWasSetAfterTheRestore() throws Exception {
+    setCapacity("gala", 2);
+    scene.markRestorePoint();
+    setCapacity("gala", 5);
+    scene.restore(false);
+    setCapacity("gala", 3);
+
+    assertThat(scene.decide("apply").list("eventConflicts"))
+        .extracting("reason")
+        .containsExactly("The capacity of Floor has been changed since the restore.");
+  }
+
+  private static String floor(String order, int quantity) {
+    return "{\"order\":\"%s\",\"objects\":[{\"label\":\"Floor\",\"quantity\":%d}]}"
+        .formatted(order, quantity);
   }
 
   @Test
@@ -144,11 +179,7 @@ class ClusterRestoreTest {
   }
 
   private void bookFloor(String event, int quantity) {
-    scene.send(
-        "POST",
-        "/v1/events/" + event + "/bookings",
-        "{\"order\":\"sold\",\"objects\":[{\"label\":\"Floor\",\"quantity\":%d}]}"
-            .formatted(quantity));
+    scene.send("POST", "/v1/events/" + event + "/bookings", floor("sold", quantity));
   }
 
   @Test

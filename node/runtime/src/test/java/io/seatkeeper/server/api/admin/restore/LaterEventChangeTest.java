@@ -60,7 +60,7 @@ class LaterEventChangeTest {
     scene.restore(true);
     assertThat(pendingChanges()).containsExactly("cancellation", "deletion");
 
-    decide("discard", "deletion");
+    scene.decideChange("discard", "deletion");
     scene.decide("apply");
 
     assertThat(scene.get(scene.gala.path("/calling-off")).json("note")).isEqualTo("Storm.");
@@ -73,9 +73,9 @@ class LaterEventChangeTest {
     announce(POSTPONED, "New Hall");
     scene.restore(false);
 
-    assertThat(decide("apply", "date").number("pending")).isEqualTo(1);
+    assertThat(scene.decideChange("apply", "date").number("pending")).isEqualTo(1);
     assertThat(book().code()).isEqualTo("SALE_STOPPED");
-    decide("discard", "venue");
+    scene.decideChange("discard", "venue");
 
     assertThat(scene.get(scene.gala.path("/show")).body()).contains(POSTPONED, "Old Hall");
     succeeded(book());
@@ -106,6 +106,86 @@ class LaterEventChangeTest {
     assertThat(scene.decide("apply").number("pending")).isZero();
 
     assertThat(scene.get(scene.gala.path("/show")).body()).contains(POSTPONED);
+  }
+
+  @Test
+  void shouldApplyADateThatWasMeantToShareItsStart() throws Exception {
+    addDate(scene.gala.path(""), POSTPONED);
+    scene.markRestorePoint();
+    moveOntoOtherDate(scene.gala.path(""), POSTPONED);
+    scene.restore(false);
+
+    assertThat(scene.decide("apply").number("pending")).isZero();
+
+    assertThat(scene.get(scene.gala.path("/show")).body()).contains(POSTPONED);
+  }
+
+  @Test
+  void shouldApplySwappedDatesOneByOne() throws Exception {
+    String second = restoreBeforeSwap();
+
+    assertThat(decideEvent("apply", "gala").number("decided")).isEqualTo(1);
+    assertThat(decideEvent("apply", "gala-2099-05-08").number("pending")).isZero();
+
+    assertThat(scene.get(scene.gala.path("/show")).body()).contains(POSTPONED);
+    assertThat(scene.get(second + "/show").body()).contains(FIRST);
+  }
+
+  @Test
+  void shouldNotDiscardHalfOfASwap() throws Exception {
+    restoreBeforeSwap();
+    decideEvent("apply", "gala");
+
+    assertThat(scene.decide("discard").list("eventConflicts"))
+        .extracting("event")
+        .containsExactly("gala-2099-05-08");
+  }
+
+  @Test
+  void shouldApplyADateThatTakesTheTimeOfACancelledOne() throws Exception {
+    String second = addDate(scene.gala.path(""), POSTPONED);
+    scene.markRestorePoint();
+    scene.send("PUT", second + "/calling-off", "{}");
+    announce(POSTPONED, "Old Hall");
+    scene.restore(false);
+
+    assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  /** Returns the path of the second date. */
+  private String restoreBeforeSwap() throws Exception {
+    String second = addDate(scene.gala.path(""), POSTPONED);
+    scene.markRestorePoint();
+    moveOntoOtherDate(second, FIRST);
+    announce(POSTPONED, "Old Hall");
+    scene.restore(false);
+    return second;
+  }
+
+  private void moveOntoOtherDate(String event, String starts) {
+    JsonObject show =
+        showAt(starts, "Old Hall").put("rescheduling", JsonObject.of("allowSameTime", true));
+    scene.send("PUT", event + "/show", show.encode());
+  }
+
+  private Response decideEvent(String decision, String event) {
+    JsonObject body = JsonObject.of("decision", decision, "event", event);
+    return scene.send("POST", "/v1/restore/reconciliations", body.encode());
+  }
+
+  @Test
+  void shouldLetADraftFollowTheScheduleThatItGotWhileAChangeWasPending() throws Exception {
+    String draft = addDate(scene.gala.path(""), POSTPONED);
+    scene.markRestorePoint();
+    scene.send("PUT", draft + "/calling-off", "{}");
+    scene.restore(true);
+    scene.send("PUT", draft + "/sale/schedule", "{\"onSaleAt\":\"2099-01-01T10:00:00Z\"}");
+
+    scene.decide("discard");
+
+    assertThat(scene.get(draft + "/sale").json())
+        .containsEntry("state", "scheduled")
+        .containsEntry("stopped", false);
   }
 
   @Test
@@ -199,7 +279,7 @@ class LaterEventChangeTest {
     scene.buy("ada", "Stalls-A-1");
     scene.gala.delete();
     scene.restore(true);
-    assertThat(decide("apply", "deletion").list("eventConflicts")).hasSize(1);
+    assertThat(scene.decideChange("apply", "deletion").list("eventConflicts")).hasSize(1);
 
     assertThat(scene.decide("apply").number("pending")).isZero();
 
@@ -240,19 +320,17 @@ class LaterEventChangeTest {
   }
 
   private void announce(String starts, String venue) {
-    JsonObject show =
-        JsonObject.of("startsAt", starts, "timeZone", "UTC", "place", JsonObject.of("name", venue));
-    scene.send("PUT", scene.gala.path("/show"), show.encode());
+    scene.send("PUT", scene.gala.path("/show"), showAt(starts, venue).encode());
+  }
+
+  private static JsonObject showAt(String starts, String venue) {
+    return JsonObject.of(
+        "startsAt", starts, "timeZone", "UTC", "place", JsonObject.of("name", venue));
   }
 
   private Response book() {
     return scene.server.post(
         scene.gala.path("/bookings"), "{\"order\":\"staff\",\"objects\":[\"Stalls-A-2\"]}");
-  }
-
-  private Response decide(String decision, String change) {
-    JsonObject body = JsonObject.of("decision", decision, "changes", List.of(change));
-    return scene.send("POST", "/v1/restore/reconciliations", body.encode());
   }
 
   private List<Object> pendingChanges() {

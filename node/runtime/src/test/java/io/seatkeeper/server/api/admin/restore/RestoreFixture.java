@@ -170,6 +170,11 @@ final class RestoreFixture implements AutoCloseable {
     return send("POST", "/v1/restore/reconciliations", body.encode());
   }
 
+  Response decideChange(String decision, String change) {
+    JsonObject body = JsonObject.of("decision", decision, "changes", List.of(change));
+    return send("POST", "/v1/restore/reconciliations", body.encode());
+  }
+
   @Override
   public void close() {
     server.close();

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -162,13 +163,29 @@ class StandingReconciliationTest {
     sell();
     restore();
     promote();
-    raiseCapacity(6);
+    scene.decideChange("apply", "capacity");
 
     assertThat(hold(scene.server.token(), 1).status()).isEqualTo(409);
     assertThat(scene.decide("apply", first).number("decided")).isEqualTo(1);
     assertThat(hold(scene.server.token(), 2).status()).as("one is withheld").isEqualTo(409);
     succeeded(hold(scene.server.token(), 1));
     assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldNotResellAnOfferToASaleThatNeedsALaterCapacity() throws Exception {
+    pay(order(2));
+    Opened seller = sell();
+    scene.markRestorePoint();
+    raiseCapacity(4);
+    Opened buyer = sell();
+    succeeded(resale.offerReturn(seller));
+    restore();
+    scene.decide("apply", seller);
+
+    assertThat(scene.decide("apply", buyer).number("decided")).isZero();
+    assertThat(scene.decide("apply").number("pending")).isZero();
+    assertThat(resale.tickets(seller)).hasSize(1);
   }
 
   @Test
@@ -179,6 +196,7 @@ class StandingReconciliationTest {
     List<Opened> buyers = Stream.generate(this::sell).limit(12).toList();
     restore();
     promote();
+    scene.decideChange("discard", "capacity");
     raiseCapacity(5);
 
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -198,7 +216,7 @@ class StandingReconciliationTest {
     sell();
     restore();
     promote();
-    raiseCapacity(5);
+    scene.decideChange("apply", "capacity");
     ShardRouter shards = scene.server.router();
     List<LaterSale> stale =
         new Restores(shards.catalogue()).laterSales().listPending(ServerConfig.WORKSPACE).toList();
@@ -207,7 +225,7 @@ class StandingReconciliationTest {
     try (EventDirectory events = new EventDirectory(shards, _ -> true);
         MetricRegistry metrics = new MetricRegistry(scene.server.time())) {
       CommandDispatcher dispatcher = new CommandDispatcher(events, metrics, scene.server.time());
-      Reconciliation here = new Reconciliation(shards, dispatcher, false, stale);
+      Reconciliation here = new Reconciliation(shards, dispatcher, false, stale, Map.of());
       List<LaterSale> chosen =
           stale.stream().filter(sale -> !sale.reference().equals(elsewhere.order())).toList();
       assertThat(here.applyOrDiscard(chosen)).isEmpty();
