@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.restore;
 
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 
+import io.seatkeeper.core.codec.OrderCodec;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -186,6 +187,11 @@ final class PendingSales {
             .entrySet()) {
       List<LaterSale> discarded = apply ? List.of() : document.getValue();
       for (LaterSale sale : discarded) {
+        LaterOrder order = sale.order();
+        if (order != null && order.replacesMillis() == 0) {
+          // This comes first, because it depends on the emails that the buyer has had.
+          notifications.queueDiscardNotice(OrderCodec.decode(order.bytes()));
+        }
         abandonedMails.discardMailHistory(workspace, sale);
         transfers.withdraw(workspace, sale.group(), sale.reference());
       }

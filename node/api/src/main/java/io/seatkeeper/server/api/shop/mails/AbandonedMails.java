@@ -68,7 +68,9 @@ public final class AbandonedMails {
   }
 
   private boolean awaitsSale(Waiting mail) {
-    return restores.isAbandoned(mail.mail().since())
+    // A notice is queued before its discard is recorded, so that no failure loses it.
+    return (restores.isAbandoned(mail.mail().since())
+            || mail.mail().kind().equals(NotificationService.DISCARDED))
         && restores.laterSales().findPending(mail.workspace(), mail.group(), mail.mail().order())
             != null;
   }

@@ -39,6 +39,7 @@ public final class NotificationService {
   static final String PAYMENT_REMINDER = "payment-reminder";
   public static final String UPDATED = "updated";
   static final String CANCELLED = "cancelled";
+  static final String DISCARDED = "discarded";
   public static final String CHANGED = "changed";
   public static final String REMINDER = "reminder";
   static final String CONFIRMATION = "confirmation";
@@ -145,6 +146,18 @@ public final class NotificationService {
     return kept == null || due == null || tooOld
         ? Stream.empty()
         : Stream.of(outboxAddition(found, kept, due.kind(), due.number()));
+  }
+
+  /** Notifies the buyer of a later order that will not be restored, once. */
+  public void queueDiscardNotice(OrderView order) throws InterruptedException {
+    while (isMailEnabled()) {
+      StoredBuyer kept = personalData.buyer(order.workspace(), order.group(), order.reference());
+      if (kept == null
+          || !OrderNotificationRule.needsDiscardNotice(order, kept.buyer())
+          || outbox.enqueue(List.of(new Addition(order.workspace(), kept, DISCARDED, 1)))) {
+        return;
+      }
+    }
   }
 
   /** Returns the marker for a buyer who gets no ticket email, but does get later ones. */

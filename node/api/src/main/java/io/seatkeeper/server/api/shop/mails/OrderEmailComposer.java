@@ -3,6 +3,8 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
@@ -160,6 +162,10 @@ public final class OrderEmailComposer {
       return linksEmail.compose(waiting, buyer, keys -> messageId(waiting, keys, 0));
     }
     OrderService.LoadedOrder found = findOrder(waiting.workspace(), queuedEmail);
+    if (queuedEmail.kind().equals(NotificationService.DISCARDED)) {
+      // An order that exists was applied after all.
+      return found == null ? composeDiscardNotice(waiting, buyer) : null;
+    }
     boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
     if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
       return null;
@@ -171,6 +177,23 @@ public final class OrderEmailComposer {
     }
     EmailMessage email = composeAboutOrder(waiting, found, buyer);
     return isStillAddressee(waiting, buyer, generation) ? email : composeForBuyer(waiting);
+  }
+
+  private EmailMessage composeDiscardNotice(Waiting waiting, Buyer buyer) {
+    EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
+    EventMetadata event =
+        orders.events().findOrNull(WorkspaceScope.of(waiting.workspace()), buyer.event());
+    EmailDraft draft = unticketed.draftDiscarded(event, buyer, emailTexts);
+    return new EmailMessage(
+        messageId(waiting, orders.keysOf(waiting.workspace()), 0),
+        buyer.mail(),
+        draft.subject(),
+        draft.text(),
+        emailTexts.language(),
+        null,
+        "",
+        null,
+        List.of());
   }
 
   /**

@@ -71,6 +71,27 @@ final class OrderNotificationRule {
     return new DueMail(kind, before == null ? 1 : before.number() + 1);
   }
 
+  /**
+   * Whether the buyer of an order that a restore drops may believe that it stands.
+   *
+   * @param order as at the end of the backup
+   */
+  static boolean needsDiscardNotice(OrderView order, Buyer buyer) {
+    if (buyer.mail().isEmpty()
+        || buyer.latestMail(NotificationService.DISCARDED) != null
+        || NotificationService.areTicketsHeldBack(buyer)
+        || awaitsConfirmation(order, buyer)) {
+      return false;
+    }
+    return order.state().isBooked()
+        || (buyer.told() != null && !wasSent(buyer, NotificationService.CANCELLED));
+  }
+
+  private static boolean wasSent(Buyer buyer, String kind) {
+    BuyerMail mail = buyer.latestMail(kind);
+    return mail != null && mail.state().equals(BuyerMail.SENT);
+  }
+
   /** The first mail of a kind, or another one with news once the last was sent. */
   private static @Nullable DueMail nextMailOfKind(Buyer buyer, String kind, boolean news) {
     BuyerMail before = buyer.latestMail(kind);

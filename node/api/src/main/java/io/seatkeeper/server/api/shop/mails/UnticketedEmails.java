@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
@@ -180,6 +181,24 @@ final class UnticketedEmails {
       addRefundDetails(body, order, buyer, texts);
     }
     return new EmailDraft(subject, body, null, OrderNotificationRule.notifiedStateOf(order));
+  }
+
+  /**
+   * States that a restore has dropped an order.
+   *
+   * @param event null if it is gone too, which leaves only its key
+   */
+  EmailDraft draftDiscarded(@Nullable EventMetadata event, Buyer buyer, EmailTexts texts) {
+    List<EventDescription> shows =
+        event == null ? List.of() : orderEventDetails.describe(event, List.of(event.number()));
+    String name = shows.isEmpty() ? buyer.event() : shows.getFirst().name();
+    EmailBody body =
+        new EmailBody()
+            .title(name)
+            .paragraph(OrderEmailComposer.greeting(buyer, texts))
+            .paragraph(texts.discardedNotice(buyer.order()));
+    shows.forEach(show -> body.panel(TicketEmails.formatEvent(show, texts.ticketTexts())));
+    return new EmailDraft(texts.cancelledSubject(name), body, null, null);
   }
 
   /** Asks for a bank account if the refund became due too late for the payment method. */

@@ -18,8 +18,9 @@ public final class DiscardedTransfers {
   }
 
   /**
-   * Notifies the recipients who have accepted a transfer that the order lacks. Their invitations
-   * end too, or they could accept them again. Idempotent, and not for event loops.
+   * Notifies the recipients who have accepted a transfer that the order lacks, or whose order is
+   * dropped. Their invitations end too, or they could accept them again. Idempotent, and not for
+   * event loops.
    */
   public void withdraw(String workspace, String group, String reference)
       throws InterruptedException {
@@ -28,9 +29,8 @@ public final class DiscardedTransfers {
       Recipient recipient = stored.recipient();
       Recipient withdrawn = recipient.withoutTicket();
       LoadedOrder order = transfers.orderOf(stored);
-      if (order != null
-          && recipient.acceptedMillis() != 0
-          && !TransferService.isAccepted(order, recipient)) {
+      if (recipient.acceptedMillis() != 0
+          && (order == null || !TransferService.isAccepted(order, recipient))) {
         long number = recipient.notified().getOrDefault(NotificationService.UPDATED, 0L) + 1;
         personalData.apply(
             transfers.notificationChanges(stored, withdrawn, NotificationService.UPDATED, number));

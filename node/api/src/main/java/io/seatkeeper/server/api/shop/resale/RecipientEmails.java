@@ -64,8 +64,10 @@ record RecipientEmails(
     Recipient recipient = stored.recipient();
     LoadedOrder order = transfers.orderOf(stored);
     EventDescription event =
-        order == null ? null : transfers.eventOf(order, transfers.ticketOf(order, recipient));
-    if (event == null) {
+        order == null
+            ? transfers.eventOf(stored)
+            : transfers.eventOf(order, transfers.ticketOf(order, recipient));
+    if (event == null || (order == null && !kind.equals(NotificationService.UPDATED))) {
       return null;
     }
     EmailTexts words = new EmailTexts(texts, recipient.language());

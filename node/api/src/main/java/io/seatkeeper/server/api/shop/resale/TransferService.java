@@ -319,13 +319,21 @@ final class TransferService {
 
   /** The event of a ticket, or else of its order; null if it is gone. */
   @Nullable EventDescription eventOf(LoadedOrder order, @Nullable OrderTicket ticket) {
-    return details
-        .describe(
-            order.event(),
-            List.of(ticket == null ? order.event().number() : ticket.place().event()))
-        .stream()
-        .findFirst()
-        .orElse(null);
+    return describeEvent(
+        order.event(), ticket == null ? order.event().number() : ticket.place().event());
+  }
+
+  /** The event of a recipient whose order a restore has dropped; null if it is gone too. */
+  @Nullable EventDescription eventOf(StoredRecipient stored) {
+    EventMetadata event =
+        orders
+            .events()
+            .findOrNull(WorkspaceScope.of(stored.workspace()), stored.recipient().event());
+    return event == null ? null : describeEvent(event, event.number());
+  }
+
+  private @Nullable EventDescription describeEvent(EventMetadata near, int event) {
+    return details.describe(near, List.of(event)).stream().findFirst().orElse(null);
   }
 
   Ticket ticketForEmail(OrderTicket ticket) {

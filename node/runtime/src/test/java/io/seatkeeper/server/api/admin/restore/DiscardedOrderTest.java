@@ -1,0 +1,69 @@
+package io.seatkeeper.server.api.admin.restore;
+
+import static io.seatkeeper.server.http.TestShop.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.seatkeeper.server.http.TestMailServer.Received;
+import io.seatkeeper.server.http.TestResale;
+import io.seatkeeper.server.http.TestShop.Opened;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whoever holds tickets of an order from after the restore point learns that it is discarded. */
+@Tag("integration")
+class DiscardedOrderTest {
+  @AutoClose private RestoreFixture scene;
+
+  @BeforeEach
+  void start(@TempDir Path directory) throws IOException {
+    scene = new RestoreFixture(directory);
+  }
+
+  @Test
+  void shouldNotifyTheBuyerOnceTheClusterIsPromoted() throws Exception {
+    scene.markRestorePoint();
+    Opened order = scene.buy("ada", "Stalls-A-1");
+    scene.restore(true);
+
+    scene.decide("discard");
+    scene.send("POST", "/v1/restore/promotion", "{}");
+
+    Received notice = scene.awaitMails("ada", 2).getLast();
+    assertThat(notice.subject()).startsWith("Order cancelled");
+    assertThat(notice.text("text/plain")).contains(order.order(), "restore");
+  }
+
+  @Test
+  void shouldNotNotifyABuyerWhoKnowsThatTheOrderHasEnded() throws Exception {
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(scene.buy("ada", "Stalls-A-1"), "cancellation", "{}"));
+    scene.awaitMails("ada", 2);
+    scene.buy("grace", "Stalls-A-2");
+    scene.restore(false);
+
+    scene.decide("discard");
+
+    scene.awaitMails("grace", 2);
+    assertThat(scene.awaitMails("ada", 2)).hasSize(2);
+  }
+
+  @Test
+  void shouldNotifyTheRecipientOfItsTransferredTicket() throws Exception {
+    TestResale resale = TestResale.open(scene.server, "club", 1);
+    scene.markRestorePoint();
+    succeeded(resale.transfer(resale.sell("sender@example.org", "A-1"), "friend@example.org"));
+    String invitation = scene.awaitMails("friend", 1).getFirst().text("text/plain");
+    succeeded(resale.accept(resale.transferIn(invitation)));
+    scene.awaitMails("friend", 2);
+    scene.restore(false);
+
+    scene.decide("discard");
+
+    assertThat(scene.awaitMails("friend", 3).getLast().text("text/plain")).contains("cancelled");
+  }
+}
