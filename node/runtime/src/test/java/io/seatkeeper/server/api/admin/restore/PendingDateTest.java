@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.restore;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestShop;
@@ -12,7 +13,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,6 +54,65 @@ class PendingDateTest {
   }
 
   @Test
+  void shouldHoldAQueuedAnnouncementUntilTheDateIsDecided() throws Exception {
+    TestShop other = TestShop.open(scene.server, "other");
+    startIn(other, 3);
+    scene.buy("ada", "Stalls-A-1");
+    buy(other, "grace");
+    int port = scene.post.port();
+    scene.post.close();
+    scene.markRestorePoint();
+    startIn(scene.gala, 400);
+    for (TestShop shop : List.of(scene.gala, other)) {
+      scene.send("POST", shop.path("/mails"), "{\"kind\":\"changed\"}");
+    }
+    scene.restore(true);
+
+    try (TestMailServer post = TestMailServer.at(port)) {
+      scene.send("POST", "/v1/restore/promotion", "{}");
+      awaitMail(post, "grace");
+      scene.decide("apply");
+
+      int year = today.plus(Duration.ofDays(400)).atZone(ZoneOffset.UTC).getYear();
+      assertThat(awaitMail(post, "ada").text("text/plain")).contains(Integer.toString(year));
+    }
+  }
+
+  private Received awaitMail(TestMailServer post, String buyer) {
+    String address = buyer + "@example.org";
+    scene.server.advanceUntil(
+        buyer + " has an email", Duration.ofSeconds(1), () -> !post.emailsTo(address).isEmpty());
+    return post.emailsTo(address).getFirst();
+  }
+
+  @Test
+  void shouldNotAskForThePaymentOfAReservationWithALaterSale() throws Exception {
+    startIn(scene.gala, 30);
+    scene.send("PUT", scene.gala.path("/payment-ways"), "{\"counter\":{\"days\":5}}");
+    Opened paid = reserve("ada", "Stalls-A-1");
+    reserve("grace", "Stalls-A-2");
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(paid, "payments", "{\"payment\":\"cash\"}"));
+    scene.awaitMails("ada", 2);
+    scene.restore(false);
+
+    scene.server.advance(Duration.ofDays(3));
+    scene.server.advanceUntil(
+        "the other buyer is reminded",
+        Duration.ofMinutes(30),
+        () -> scene.post.emailsTo("grace@example.org").size() > 1);
+
+    assertThat(scene.awaitMails("ada", 2)).hasSize(2);
+  }
+
+  private Opened reserve(String buyer, String seat) {
+    Opened order = scene.open(buyer, seat);
+    succeeded(scene.gala.step(order, "payment", "{\"way\":\"counter\"}"));
+    scene.awaitMails(buyer, 1);
+    return order;
+  }
+
+  @Test
   void shouldKeepBuyersUntilTheDateIsDecided() throws Exception {
     TestShop other = TestShop.open(scene.server, "other");
     startIn(other, 3);
@@ -82,7 +144,7 @@ class PendingDateTest {
   void shouldKeepATicketOfferedBeyondTheRestoredDate() throws Exception {
     TestResale pending = TestResale.open(scene.server, "club", 1);
     TestResale other = TestResale.open(scene.server, "other", 1);
-    for (TestResale resale : new TestResale[] {pending, other}) {
+    for (TestResale resale : List.of(pending, other)) {
       startIn(resale.shop(), 3);
       succeeded(resale.offerReturn(resale.sell("seller@example.org", "A-1")));
     }

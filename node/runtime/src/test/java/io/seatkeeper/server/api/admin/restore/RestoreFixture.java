@@ -19,6 +19,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.mail.MailSettings;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ final class RestoreFixture implements AutoCloseable {
   TestServer server;
   TestShop gala;
 
+  private final MailSettings mail = post.settings("https://tickets.example");
   private final Path directory;
   private final @Nullable ClusterConfig cluster;
   private final AdjustableTime time = new AdjustableTime();
@@ -70,7 +72,7 @@ final class RestoreFixture implements AutoCloseable {
     ServerConfig config = TestServer.config(directory.resolve(name));
     NodeConfig node =
         cluster == null ? config.node() : TestServer.stableMember(directory.resolve(name), cluster);
-    return config.withNode(node.withTime(time)).withMail(post.settings("https://tickets.example"));
+    return config.withNode(node.withTime(time)).withMail(mail);
   }
 
   /** The restore goes back to now. */
