@@ -19,8 +19,9 @@ final class Capacities {
             JsonObject.of("areas", List.of(floor)),
             event.key)
         .isPresent()) {
-      if (capacity > event.capacity) {
-        // A restore to an earlier moment leaves sales of the new places to the operator.
+      if (capacity > event.capacity && run.node.cells().size() > 1) {
+        // A restored cell can raise a capacity only once it is attached, after the model's
+        // decisions.
         run.moments.clear();
       }
       event.capacity = capacity;

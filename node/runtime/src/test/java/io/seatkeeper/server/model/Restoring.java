@@ -9,6 +9,7 @@ import io.seatkeeper.server.model.Ledger.Order;
 import io.seatkeeper.server.model.Ledger.Stage;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,9 @@ final class Restoring {
     run.node.restore(point);
     run.node.enterAt(run.node.server());
     Set<String> undecided = laterChanges(run, moment);
+    Map<Event, Integer> raised = raisedCapacities(run, moment);
     goBack(run, moment);
+    raised.forEach((event, capacity) -> event.capacity = capacity);
     run.access.restoredTo(moment.settings.access);
     checkQuarantine(run);
     // A second restore may return to before the decision.
@@ -66,7 +69,8 @@ final class Restoring {
       run.node.enterAt(cell);
       // Replays go to the last cell, and these routes answer for one.
       run.history.removeIf(sent -> sent.route().contains("/v1/restore/"));
-      run.node.workspaces.forEach(each -> undecided.removeAll(discardEventChanges(run, each)));
+      run.node.workspaces.forEach(
+          each -> undecided.removeAll(discardEventChanges(run, each, raised.keySet())));
       if (early) {
         promote(run);
         run.node.workspaces.forEach(workspace -> checkPendingTickets(run, workspace));
@@ -112,8 +116,20 @@ final class Restoring {
     return changes;
   }
 
-  /** Returns the changes that were pending. */
-  private static Set<String> discardEventChanges(Run run, Workspace workspace) {
+  /** Later sales may need the new places, so a raise is applied with them. */
+  private static Map<Event, Integer> raisedCapacities(Run run, Moment moment) {
+    Map<Event, Integer> raised = new HashMap<>();
+    moment.settings.events.forEach(
+        (event, before) -> {
+          if (run.ledger.events.contains(event) && event.capacity > before.capacity()) {
+            raised.put(event, event.capacity);
+          }
+        });
+    return raised;
+  }
+
+  /** Discards all but the raised capacities, and returns the changes that were pending. */
+  private static Set<String> discardEventChanges(Run run, Workspace workspace, Set<Event> raised) {
     JsonObject page = run.read(workspace.owner(), "/v1/restore/later-sales");
     Set<String> pending = new HashSet<>();
     for (JsonObject item : objects(page, "eventChanges")) {
@@ -122,10 +138,13 @@ final class Restoring {
       Fault.require(
           "an event with a pending change sells nothing", sale.getBoolean("stopped"), sale);
       List<String> changes = List.of(item.getString("change"));
-      run.changeOnce(
-          workspace.owner(),
-          RECONCILE,
-          JsonObject.of("decision", "discard", "event", event, "changes", changes));
+      if (!changes.contains("capacity")
+          || raised.stream().noneMatch(each -> each.key.equals(event))) {
+        run.changeOnce(
+            workspace.owner(),
+            RECONCILE,
+            JsonObject.of("decision", "discard", "event", event, "changes", changes));
+      }
       pending.add(event + " " + changes.getFirst());
     }
     return pending;
