@@ -6,16 +6,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Earlier versions of the event or seller details printed on receipts, oldest first.
  *
  * @param sellerRequired true once a receipt waits for a seller, instead of being issued without one
+ * @param requiredAfter by placement group, the time on the group's own clock after which its
+ *     receipts need a seller, even if a version without one ends later by another shard's clock
  */
 @Json
-public record WordingHistory(List<WordingVersion> versions, @Nullable Boolean sellerRequired) {
-  public static final WordingHistory NONE = new WordingHistory(List.of(), null);
+public record WordingHistory(
+    List<WordingVersion> versions,
+    @Nullable Boolean sellerRequired,
+    @Nullable Map<String, Long> requiredAfter) {
+  public static final WordingHistory NONE = new WordingHistory(List.of(), null, null);
 
   public WordingHistory {
     versions = List.copyOf(versions);
@@ -28,7 +34,11 @@ public record WordingHistory(List<WordingVersion> versions, @Nullable Boolean se
    */
   @Json
   public record WordingVersion(
-      long untilWallMillis, @Nullable EventWording event, @Nullable ReceiptSeller seller) {}
+      long untilWallMillis, @Nullable EventWording event, @Nullable ReceiptSeller seller) {
+    private boolean lacksSeller() {
+      return seller != null && !seller.hasName();
+    }
+  }
 
   /**
    * An event's details on a receipt.
@@ -63,7 +73,40 @@ public record WordingHistory(List<WordingVersion> versions, @Nullable Boolean se
 
   /** The receipts that already have a version keep it, even if it names no seller. */
   public WordingHistory withSellerRequired() {
-    return new WordingHistory(versions, true);
+    return new WordingHistory(versions, true, requiredAfter);
+  }
+
+  /** Requires a seller on a group's receipts after a time, unless the group has such a time. */
+  public WordingHistory withSellerRequiredAfter(String group, long wallMillis) {
+    Map<String, Long> times = new TreeMap<>(Objects.requireNonNullElse(requiredAfter, Map.of()));
+    times.putIfAbsent(group, wallMillis);
+    return new WordingHistory(versions, true, times);
+  }
+
+  /** Whether a group's new receipt of this time would fall into a version without a seller. */
+  public boolean wouldOmitSeller(String group, long wallMillis) {
+    return requiredAfterOf(group) == null
+        && versions.stream()
+            .anyMatch(version -> version.lacksSeller() && wallMillis <= version.untilWallMillis);
+  }
+
+  /** The versions as they apply to the receipts of one placement group. */
+  public List<WordingVersion> versionsOf(String group) {
+    Long after = requiredAfterOf(group);
+    if (after == null) {
+      return versions;
+    }
+    return versions.stream()
+        .map(
+            version ->
+                version.lacksSeller() && after < version.untilWallMillis
+                    ? new WordingVersion(after, version.event, version.seller)
+                    : version)
+        .toList();
+  }
+
+  private @Nullable Long requiredAfterOf(String group) {
+    return requiredAfter == null ? null : requiredAfter.get(group);
   }
 
   /**
@@ -71,8 +114,7 @@ public record WordingHistory(List<WordingVersion> versions, @Nullable Boolean se
    * required is no version: its receipts get the next seller.
    */
   public WordingHistory withVersion(WordingVersion later) {
-    if (later.untilWallMillis <= untilWallMillis()
-        || (requiresSeller() && later.seller != null && !later.seller.hasName())) {
+    if (later.untilWallMillis <= untilWallMillis() || (requiresSeller() && later.lacksSeller())) {
       return this;
     }
     List<WordingVersion> longer = new ArrayList<>(versions);
@@ -82,6 +124,6 @@ public record WordingHistory(List<WordingVersion> versions, @Nullable Boolean se
       longer.removeLast();
     }
     longer.add(later);
-    return new WordingHistory(longer, sellerRequired);
+    return new WordingHistory(longer, sellerRequired, requiredAfter);
   }
 }

@@ -57,7 +57,7 @@ public final class MovedReceipts implements MoveParticipant {
     ReceiptSeller current = archive.currentSeller(workspace);
     WordingHistory local = archive.sellerHistory(workspace);
     WordingHistory sellers = inherited.get(workspace, group.name()).record();
-    for (WordingVersion version : local.versions()) {
+    for (WordingVersion version : local.versionsOf(group.name())) {
       sellers = sellers.withVersion(version);
     }
     if (local.requiresSeller()) {
@@ -83,7 +83,7 @@ public final class MovedReceipts implements MoveParticipant {
     WordingHistory sellers = inherited.get(order.workspace(), order.group()).record();
     WordingVersion version = sellers.versionAt(issuedWallMillis);
     return version == null
-        ? archive.sellerAt(order.workspace(), issuedWallMillis, sellers.requiresSeller())
+        ? archive.sellerAt(order, issuedWallMillis, sellers.requiresSeller())
         : Objects.requireNonNull(version.seller());
   }
 }

@@ -165,10 +165,18 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
                         shard.read(view -> view.orderCount() + view.archiveTotals().orders()) > 0)
             || !archive.listDeleted(workspace).isEmpty();
     if (sold) {
-      appendVersion(
+      ReceiptSeller seller = currentSeller(workspace);
+      WordingVersion issued = new WordingVersion(latestWallMillis(shards), null, seller);
+      // The change may remove the name, which a payment that is under way has already checked.
+      boolean marks =
+          seller.hasName() && archive.workspaceMode(workspace) == Mode.LIVE && canDefer();
+      histories.update(
           workspace,
           SELLER,
-          new WordingVersion(latestWallMillis(shards), null, currentSeller(workspace)));
+          history ->
+              marks
+                  ? history.withVersion(issued).withSellerRequired()
+                  : history.withVersion(issued));
     }
   }
 
@@ -181,28 +189,59 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
 
   /**
    * Makes the receipt of a live payment wait if there is no seller. The first such payment draws
-   * the line, because the receipts before it may have been issued without one.
+   * the line, because the receipts before it may have been issued without one. The shards' clocks
+   * differ, so a group whose clock has not passed that line gets a line of its own.
    */
   void beforePayment(EventMetadata event) throws InterruptedException {
-    if (event.mode() != Mode.LIVE) {
-      return;
-    }
-    String workspace = event.workspace();
-    // Older nodes would issue the receipt.
-    while (!currentSeller(workspace).hasName()
-        && !sellerHistory(workspace).requiresSeller()
-        && VersionedFeature.SAFE_CHANGES.isEnabledAt(
-            shardRouter.catalogue().read(ShardView::behaviourVersion))) {
-      requireSeller(workspace);
+    while (event.mode() == Mode.LIVE && couldOmitSeller(event) && canDefer()) {
+      requireSeller(event);
     }
   }
 
+  /** Older nodes would issue the receipt. */
+  private boolean canDefer() {
+    return VersionedFeature.SAFE_CHANGES.isEnabledAt(
+        shardRouter.catalogue().read(ShardView::behaviourVersion));
+  }
+
+  private boolean couldOmitSeller(EventMetadata event) {
+    WordingHistory history = sellerHistory(event.workspace());
+    return (!history.requiresSeller() && !currentSeller(event.workspace()).hasName())
+        || history.wouldOmitSeller(event.group(), event.shard().read(ShardView::wallMillis));
+  }
+
+  /**
+   * A time that separates a group's receipts so far from its next one. A shard's clock never falls,
+   * but it can stand still, so the current millisecond counts only if it has a receipt.
+   */
+  private static long lineOf(ShardView view, String group) {
+    long now = view.wallMillis();
+    return view.indexes().ordersOfGroup(group).stream()
+            .anyMatch(order -> order.wasCaptured() && order.changedWallMillis() == now)
+        ? now
+        : now - 1;
+  }
+
   /** Of many payments at once, one stores the mark, and the others only wait to see it. */
-  private void requireSeller(String workspace) throws InterruptedException {
+  private void requireSeller(EventMetadata event) throws InterruptedException {
+    String workspace = event.workspace();
+    // A replica that lags would draw the line before receipts that were already issued.
+    CommandDispatcher.catchUp(
+        sellerHistory(workspace).requiresSeller()
+            ? List.of(shardRouter.catalogue(), event.shard())
+            : shardRouter.shards(),
+        CATCH_UP_TIMEOUT);
     Versioned<WordingHistory> stored = histories.get(workspace, SELLER);
+    if (!couldOmitSeller(event)) {
+      return;
+    }
+    ReceiptSeller seller = currentSeller(workspace);
     WordingVersion issued =
-        new WordingVersion(latestWallMillis(shardRouter.shards()), null, currentSeller(workspace));
-    WordingHistory marked = stored.record().withVersion(issued).withSellerRequired();
+        new WordingVersion(latestWallMillis(shardRouter.shards()), null, seller);
+    WordingHistory marked =
+        (seller.hasName() ? stored.record() : stored.record().withVersion(issued))
+            .withSellerRequiredAfter(
+                event.group(), event.shard().read(view -> lineOf(view, event.group())));
     if (!OrderOperations.tryRun(
         () -> histories.store(workspace, SELLER, stored.revision(), marked),
         Rejection.PAPER_CHANGED)) {
@@ -297,11 +336,25 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
    *
    * @param required whether another cell has already made them wait
    */
-  @Nullable ReceiptSeller sellerAt(String workspace, long issuedWallMillis, boolean required) {
+  @Nullable ReceiptSeller sellerAt(OrderView order, long issuedWallMillis, boolean required) {
+    ReceiptSeller seller = knownSellerAt(order, issuedWallMillis, required);
+    if (seller == null
+        || seller.hasName()
+        || !order.wasCaptured()
+        || archive.workspaceMode(order.workspace()) != Mode.LIVE) {
+      return seller;
+    }
+    // Another node may have taken the payment, after a mark that this node has yet to apply.
+    CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
+    return knownSellerAt(order, issuedWallMillis, required);
+  }
+
+  private @Nullable ReceiptSeller knownSellerAt(
+      OrderView order, long issuedWallMillis, boolean required) {
     // In this order: the old seller is stored before the new one is.
-    ReceiptSeller now = currentSeller(workspace);
-    WordingHistory history = sellerHistory(workspace);
-    return history.versions().stream()
+    ReceiptSeller now = currentSeller(order.workspace());
+    WordingHistory history = sellerHistory(order.workspace());
+    return history.versionsOf(order.group()).stream()
         .filter(version -> issuedWallMillis <= version.untilWallMillis())
         .flatMap(version -> Stream.ofNullable(version.seller()))
         .filter(seller -> !required || seller.hasName())

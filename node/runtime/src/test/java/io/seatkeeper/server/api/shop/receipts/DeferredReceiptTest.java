@@ -7,12 +7,17 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
 import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.Request;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.ticketing.receipt.WordingHistory;
+import io.seatkeeper.server.ticketing.receipt.WordingHistory.WordingVersion;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,14 +71,73 @@ class DeferredReceiptTest {
     assertThat(receipt(after).json("state")).isEqualTo("deferred");
   }
 
-  @Test
-  void shouldKeepAReceiptThatAnEarlierReleaseIssuedWithoutASeller() {
-    Opened old = gala.shop().order("A-1");
+  /**
+   * Submits only the commands, as an earlier release does, or a payment that is past its checks.
+   */
+  private Opened payUnchecked(Opened order) {
     int event =
         server.shard().read(view -> Objects.requireNonNull(view.eventByKey("gala")).event());
-    // An earlier release has only submitted the commands.
-    server.shard().submit(Request.unkeyed(new ConfirmOrder(event, old.order(), "charge"))).join();
-    server.shard().submit(Request.unkeyed(new RecordPayment(event, old.order(), "charge"))).join();
+    server.shard().submit(Request.unkeyed(new ConfirmOrder(event, order.order(), "charge"))).join();
+    server
+        .shard()
+        .submit(Request.unkeyed(new RecordPayment(event, order.order(), "charge")))
+        .join();
+    return order;
+  }
+
+  /** Stores the mark as a payment does while another shard's clock is an hour ahead. */
+  private void markByAClockThatIsAhead() {
+    long ahead = server.time().millis() + Duration.ofHours(1).toMillis();
+    WordingHistory marked =
+        WordingHistory.NONE
+            .withVersion(new WordingVersion(ahead, null, ReceiptSeller.NONE))
+            .withSellerRequired();
+    String name = ReceiptWordingArchive.KIND.prefix() + ReceiptWordingArchive.SELLER;
+    server
+        .router()
+        .catalogue()
+        .submit(
+            Request.unkeyed(
+                DocumentStore.replaceCommand("main", name, WordingHistory.class, marked)))
+        .join();
+  }
+
+  @Test
+  void shouldWaitAlthoughItsShardsClockIsBehindTheMark() {
+    Opened old = payUnchecked(gala.shop().order("A-1"));
+    String issued = receipt(old).body();
+    markByAClockThatIsAhead();
+
+    Opened order = gala.sell("ada@example.org", "A-2");
+
+    assertThat(receipt(order).json("state")).isEqualTo("deferred");
+    nameSeller("First Ltd");
+    assertThat(receipt(order).body()).contains("First Ltd", "GALA-000002");
+    assertThat(receipt(old).body()).isEqualTo(issued);
+  }
+
+  @Test
+  void shouldNameTheNewSellerAlthoughItsShardsClockIsBehindTheMark() {
+    markByAClockThatIsAhead();
+    nameSeller("First Ltd");
+
+    Opened order = gala.sell("ada@example.org", "A-1");
+
+    assertThat(receipt(order).body()).contains("First Ltd", "GALA-000001");
+  }
+
+  @Test
+  void shouldWaitIfTheSellerIsRemovedDuringThePayment() {
+    nameSeller("First Ltd");
+    Opened order = gala.shop().order("A-1");
+    nameSeller(" ");
+
+    assertThat(receipt(payUnchecked(order)).json("state")).isEqualTo("deferred");
+  }
+
+  @Test
+  void shouldKeepAReceiptThatAnEarlierReleaseIssuedWithoutASeller() {
+    Opened old = payUnchecked(gala.shop().order("A-1"));
     String issued = receipt(old).body();
 
     gala.sell("ada@example.org", "A-2");
