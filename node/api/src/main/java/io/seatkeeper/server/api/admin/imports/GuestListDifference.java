@@ -283,10 +283,10 @@ final class GuestListDifference {
   void addNotes(ListImportReport report) {
     List<ImportedOrder> known = matchedOrders();
     long booked = known.stream().filter(ImportedOrder::isBooked).count();
-    if (!missing.isEmpty()
-        && (booked > 0 || missing.stream().anyMatch(each -> each.state() != null))) {
+    // A list that has grown looks the same as one whose import was interrupted.
+    if (!missing.isEmpty() && booked > 0) {
       report.addNote(
-          "An earlier import booked %d of this list's orders. This one resumes with the other %d."
+          "An earlier import booked %d of this list's orders. This one adds the other %d."
               .formatted(booked, missing.size()));
     }
     noteOrders(

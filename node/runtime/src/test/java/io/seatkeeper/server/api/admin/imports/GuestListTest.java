@@ -162,7 +162,7 @@ class GuestListTest {
     assertThat(again.body()).startsWith("{\"orders\":1,\"people\":1,\"known\":2");
     assertThat(again.list("notes"))
         .containsExactly(
-            "An earlier import booked 1 of this list's orders. This one resumes with the other 1.",
+            "An earlier import booked 1 of this list's orders. This one adds the other 1.",
             "These orders were cancelled here and are not booked again: line 4.");
     assertThat(shop.status("Stalls-B-5")).isEqualTo("free");
   }
