@@ -9,6 +9,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
@@ -23,8 +24,11 @@ import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +59,8 @@ public final class EventChartUpdater {
    * Switches an event to a version of its chart, keeping its own standing capacities.
    *
    * @param version 0 for the newest
-   * @throws ProblemException if that version lacks places that are taken; it lists them
+   * @throws ProblemException if that version lacks places that are taken, or may put withheld ones
+   *     on public sale; it lists them
    */
   public Reply switchVersion(RequestKey key, EventMetadata metadata, int version)
       throws InterruptedException {
@@ -97,6 +102,7 @@ public final class EventChartUpdater {
     Map<String, Integer> capacities = carriedOver(metadata, now, next.venue());
     boolean reindexes = !IndexPreservingVenueRevision.preservesIndexes(now, next.venue());
     Venue venue = reindexes ? IndexPreservingVenueRevision.of(now, next.venue()) : next.venue();
+    requireNoneInUse(metadata.readOr(List.of(), (_, event) -> replacedLabels(event, venue)));
     if (!capacities.isEmpty()) {
       next = charts.storeForEvent(current, CapacityOverrides.resize(venue, capacities));
     } else if (reindexes) {
@@ -116,18 +122,48 @@ public final class EventChartUpdater {
     capacities.keySet().forEach(label -> requireArea(now.venue(), label));
     Venue resized = CapacityOverrides.resize(now.venue(), capacities);
     // The engine decides, but a hopeless request should not leave versions behind.
-    List<String> conflicts = conflictingLabels(metadata, resized);
-    if (!conflicts.isEmpty()) {
-      throw Problem.of(Rejection.PLACES_IN_USE, String.join(", ", conflicts))
-          .withObjects(conflicts)
-          .toException();
-    }
+    requireNoneInUse(conflictingLabels(metadata, resized));
     ChartView next = isSameLayout(now.venue(), resized) ? now : charts.storeForEvent(now, resized);
     Reply reply = submit(metadata, next, Request::unkeyed);
     Venue latest = latestVenue(metadata);
     overrides.update(
         metadata.workspace(), metadata.key(), stored -> stored.with(capacities, latest));
     return reply;
+  }
+
+  private static void requireNoneInUse(List<String> labels) {
+    if (!labels.isEmpty()) {
+      throw Problem.of(Rejection.PLACES_IN_USE, String.join(", ", labels))
+          .withObjects(labels)
+          .toException();
+    }
+  }
+
+  /**
+   * The places that are not on public sale, and that a venue removes while it adds others of their
+   * kind. A place that is both renamed and moved looks like that, and would lose its block or
+   * allocation.
+   */
+  private static List<String> replacedLabels(EventView event, Venue next) {
+    Venue now = event.venue();
+    Set<Integer> addedKinds =
+        IntStream.range(0, next.objectCount())
+            .filter(object -> exists(next, object) && !exists(now, object))
+            .mapToObj(object -> next.object(object).kind().number())
+            .collect(Collectors.toSet());
+    return IntStream.range(0, now.objectCount())
+        .filter(object -> exists(now, object) && !exists(next, object))
+        .filter(object -> addedKinds.contains(now.object(object).kind().number()))
+        .filter(
+            object ->
+                event.freeToPublic(object)
+                    < (now.areaOf(object) < 0 ? 1 : now.object(object).capacity()))
+        .mapToObj(object -> now.object(object).label())
+        .toList();
+  }
+
+  private static boolean exists(Venue venue, int object) {
+    return object < venue.objectCount() && !venue.object(object).isRemoved();
   }
 
   /** Whether a switch to the newest version would change nothing. */

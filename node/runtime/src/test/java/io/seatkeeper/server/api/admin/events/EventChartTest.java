@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.events;
 
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,9 +10,11 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.Watching;
 import io.seatkeeper.testsupport.Started;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An event takes a newer version of its chart while people buy. */
 @Timeout(180)
@@ -89,6 +94,61 @@ class EventChartTest {
     assertThat(refused.status()).isEqualTo(409);
     assertThat(refused.code()).isEqualTo("PLACES_IN_USE");
     assertThat(refused.list("objects")).containsExactly("R2-3", "R2-4");
+  }
+
+  /** Draws one row of two seats, whose name and distance from the stage are given. */
+  private static void drawRow(String chart, String row, int y) {
+    String drawing =
+        new String(new GeneratedVenue(1, 2, 0, 0, 0).drawing(), UTF_8)
+            .replace("\"R1\"", "\"" + row + "\"")
+            .replace("\"y\": 20", "\"y\": " + y);
+    succeeded(server.post("/v1/charts/" + chart, drawing));
+  }
+
+  private static void update(String event, String label, String field, Object value) {
+    JsonObject body =
+        JsonObject.of("updates", List.of(JsonObject.of("label", label, field, value)));
+    succeeded(server.patch("/v1/events/" + event + "/objects", body.encode()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"blockReason", "channel"})
+  void shouldNotPutAWithheldSeatOnSaleByRenamingAndMovingIt(String field) {
+    String event = field.toLowerCase(Locale.ROOT);
+    drawRow(event, "R1", 20);
+    create(server, event, event);
+    update(event, "R1-2", field, "press");
+    drawRow(event, "A", 50);
+
+    Response rejected = change(server, event, 0);
+
+    assertThat(rejected.code()).as(rejected.body()).isEqualTo("PLACES_IN_USE");
+    assertThat(rejected.list("objects")).containsExactly("R1-2");
+    assertThat(server.get("/v1/charts/" + event).number("version")).isEqualTo(2);
+  }
+
+  @Test
+  void shouldKeepABlockWhenItsSeatIsRenamedAndThenMoved() {
+    drawRow("stepwise", "R1", 20);
+    create(server, "stepwise", "stepwise");
+    update("stepwise", "R1-2", "blockReason", "camera");
+
+    drawRow("stepwise", "A", 20);
+    succeeded(change(server, "stepwise", 0));
+    drawRow("stepwise", "A", 50);
+    succeeded(change(server, "stepwise", 0));
+
+    assertThat(hold(server, "stepwise", server.token(), "A-2").code()).isEqualTo("OBJECT_BLOCKED");
+  }
+
+  @Test
+  void shouldRemoveABlockedSeatIfNoneIsAdded() {
+    draw(server, "trimmed", 1, 4);
+    create(server, "trimmed", "trimmed");
+    update("trimmed", "R1-4", "blockReason", "broken");
+    draw(server, "trimmed", 1, 3);
+
+    assertThat(change(server, "trimmed", 0).status()).isEqualTo(200);
   }
 
   @Test
