@@ -12,6 +12,7 @@ const text = textsOf('ticket');
 const FAILURES = {
   RETURN_RESERVED: () => text('beingBought'),
   TICKET_USED: () => text('used'),
+  TOO_MANY_ADDRESSES: () => text('tooManyAddresses'),
   TRANSFER_UNKNOWN: () => text('transferGone'),
   VALUE_INVALID: () => text('wrongMail'),
   UNREACHABLE: () => text('notDone'),

@@ -241,16 +241,7 @@ public final class BuyerEndpoints {
     boolean bought = found.isBought();
     boolean byBuyer = !exchange.credential().secret();
     String earlier = before == null ? "" : before.buyer().mail();
-    // An open order sends no email, so its address can be corrected freely.
-    if (byBuyer
-        && found.order().state() != OrderState.OPEN
-        && !mail.isEmpty()
-        && !earlier.equalsIgnoreCase(mail)) {
-      mailGuard.admitNewAddress(found);
-    }
-    if (!earlier.equalsIgnoreCase(mail) && (bought || !earlier.isEmpty())) {
-      checkoutGuard.changeAddress(found, earlier, mail, byBuyer);
-    }
+    boolean changesAddress = !earlier.equalsIgnoreCase(mail);
     Buyer buyer =
         new Buyer(
             event.key(),
@@ -264,7 +255,17 @@ public final class BuyerEndpoints {
             before == null ? null : before.buyer().told(),
             checkout.equals(CheckoutRecord.NONE) ? null : checkout,
             mailGuard.networkOf(exchange));
-    var _ = reissuer.saveBuyer(found, before, buyer, retention.endWallMillis(found, bought));
+    CommandDispatcher.Attempt<LoadedOrder> store =
+        () -> {
+          if (changesAddress && (bought || !earlier.isEmpty())) {
+            checkoutGuard.changeAddress(found, earlier, mail, byBuyer);
+          }
+          return reissuer.saveBuyer(found, before, buyer, retention.endWallMillis(found, bought));
+        };
+    // An open order sends no email, so its address can be corrected freely.
+    boolean counts =
+        byBuyer && changesAddress && !mail.isEmpty() && found.order().state() != OrderState.OPEN;
+    var _ = counts ? mailGuard.withNewAddress(found, store) : store.run();
     consents.update(event, buyer, body.marketingConsent(), byBuyer);
     recipients.updateBuyerAddress(event.workspace(), event.group(), order, mail);
     // The order may have been paid since it was read.

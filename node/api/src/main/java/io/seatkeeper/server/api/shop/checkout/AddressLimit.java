@@ -115,15 +115,9 @@ public final class AddressLimit implements MoveParticipant {
     long ends = retention.endWallMillis(workspace, event.key, true);
     while (true) {
       List<PersonalDataRecord> records = personalData.records(workspace, KIND, prefix);
-      PersonalDataRecord own =
-          records.stream()
-              .filter(record -> orderReference(record).equals(reference))
-              .findFirst()
-              .orElse(null);
-      if (own == null
-          && enforced
-          && totalQuantity(records, event) + event.quantityIn(order.order()) > event.limit) {
-        throw limitExceeded(event.limit);
+      PersonalDataRecord own = findOwn(records, reference);
+      if (enforced) {
+        requireWithin(order, event, records);
       }
       String key = own == null ? recordKey(prefix, nextNumber(prefix, records)) : own.key();
       if (OrderOperations.tryRun(
@@ -135,6 +129,28 @@ public final class AddressLimit implements MoveParticipant {
       }
       personalData.catchUp(workspace);
     }
+  }
+
+  /** Rejects an order that would take an address above an event's limit, and stores nothing. */
+  void requireWithin(LoadedOrder order, LimitedEvent event, String mail) {
+    String prefix = keyPrefix(order.event(), event, mail);
+    requireWithin(order, event, personalData.records(order.event().workspace(), KIND, prefix));
+  }
+
+  private void requireWithin(
+      LoadedOrder order, LimitedEvent event, List<PersonalDataRecord> records) {
+    if (findOwn(records, order.order().reference()) == null
+        && totalQuantity(records, event) + event.quantityIn(order.order()) > event.limit) {
+      throw limitExceeded(event.limit);
+    }
+  }
+
+  private static @Nullable PersonalDataRecord findOwn(
+      List<PersonalDataRecord> records, String reference) {
+    return records.stream()
+        .filter(record -> orderReference(record).equals(reference))
+        .findFirst()
+        .orElse(null);
   }
 
   /** Counts those orders that have an address but no record yet, even above the limit. */

@@ -173,6 +173,10 @@ public final class CheckoutGuard {
       limit.recordAddressRemoval(order.event().workspace(), order.order().reference(), before);
       return;
     }
+    if (enforced) {
+      // One event's rejection must not leave the order counted in another.
+      limited.forEach(event -> limit.requireWithin(order, event, mail));
+    }
     for (AddressLimit.LimitedEvent event :
         mail.isEmpty() ? List.<AddressLimit.LimitedEvent>of() : limited) {
       limit.countOrder(order, event, mail, enforced);

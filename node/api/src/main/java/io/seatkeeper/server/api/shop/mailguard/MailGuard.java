@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.mailguard;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mailguard.MailAllowances.Limit;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -101,12 +102,14 @@ public final class MailGuard {
   }
 
   /**
-   * Counts a further address that the holder of an order or a ticket has entered.
+   * Runs a change by which the holder of an order or a ticket enters a further address. The address
+   * counts unless the change is rejected.
    *
    * @throws io.seatkeeper.server.problem.ProblemException if the order has had too many
    */
-  public void admitNewAddress(LoadedOrder order) throws InterruptedException {
-    addresses.acquire(order);
+  public <T> T withNewAddress(LoadedOrder order, CommandDispatcher.Attempt<T> change)
+      throws InterruptedException {
+    return addresses.countDuring(order, change);
   }
 
   /**

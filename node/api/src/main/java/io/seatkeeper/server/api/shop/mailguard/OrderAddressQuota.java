@@ -4,6 +4,7 @@ import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -13,6 +14,7 @@ import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.lifecycle.RecordGroup;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /**
@@ -43,24 +45,42 @@ public final class OrderAddressQuota {
     this.retention = retention;
   }
 
-  void acquire(LoadedOrder found) throws InterruptedException {
+  /**
+   * Counts an address before the change that enters it, so that concurrent requests cannot exceed
+   * the quota, and takes that back if the change is rejected.
+   */
+  <T> T countDuring(LoadedOrder found, CommandDispatcher.Attempt<T> change)
+      throws InterruptedException {
+    add(found, 1);
+    try {
+      return change.run();
+    } catch (ProblemException failure) {
+      // After a server error, the address may have been stored.
+      if (failure.problem().status() < 500) {
+        add(found, -1);
+      }
+      throw failure;
+    }
+  }
+
+  private void add(LoadedOrder found, int addresses) throws InterruptedException {
     String workspace = found.event().workspace();
     String key = PersonalDataStore.key(found.event().group(), found.order().reference());
     long ends = retention.endWallMillis(found, true);
     while (true) {
       PersonalDataRecord record = personalData.record(workspace, KIND, key);
       int used = record == null ? 0 : KIND.parse(record).count();
-      if (used >= quotaOf(found.order())) {
+      if (addresses > 0 && used >= quotaOf(found.order())) {
         throw Problem.of(
                 ProblemCode.TOO_MANY_ADDRESSES,
                 "Too many email addresses were entered for this order. Ask the organiser to enter"
                     + " the next one.")
             .toException();
       }
+      UsedAddresses next = new UsedAddresses(Math.max(0, used + addresses));
       long revision = record == null ? 0 : record.revision();
       if (OrderOperations.tryRun(
-          () ->
-              personalData.store(workspace, KIND, key, revision, ends, new UsedAddresses(used + 1)),
+          () -> personalData.store(workspace, KIND, key, revision, ends, next),
           Rejection.PAPER_CHANGED)) {
         return;
       }

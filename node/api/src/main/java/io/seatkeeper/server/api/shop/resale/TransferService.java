@@ -8,6 +8,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
@@ -133,9 +134,6 @@ final class TransferService {
         return;
       }
     }
-    if (!byStaff) {
-      mailGuard.admitNewAddress(ticket.order());
-    }
     EventMetadata event = ticket.order().event();
     boolean numbered =
         VersionedFeature.TICKET_HOLDERS.isEnabledAt(
@@ -160,11 +158,16 @@ final class TransferService {
             0,
             retention.endWallMillis(event.workspace(), event.key(), true),
             recipient);
-    personalData.apply(
-        Stream.concat(
-                cancellationChanges(earlier).stream(),
-                notificationChanges(stored, recipient, INVITATION, now, byStaff).stream())
-            .toList());
+    CommandDispatcher.Attempt<StoredRecipient> invite =
+        () -> {
+          personalData.apply(
+              Stream.concat(
+                      cancellationChanges(earlier).stream(),
+                      notificationChanges(stored, recipient, INVITATION, now, byStaff).stream())
+                  .toList());
+          return stored;
+        };
+    var _ = byStaff ? invite.run() : mailGuard.withNewAddress(ticket.order(), invite);
   }
 
   void catchUp(EventMetadata event) throws InterruptedException {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -154,6 +155,32 @@ class OutsiderMailTest {
         .isEqualTo("TOO_MANY_ADDRESSES");
     succeeded(resale.anonymous("PUT", transfer, to.apply(14)));
     succeeded(server.put(transfer, "{\"mail\":\"15@example.org\"}"));
+  }
+
+  @Test
+  void shouldNotCountAnAddressThatIsRejected() {
+    TestResale resale = new TestResale(shop);
+    resale.sell("full@example.org", "A-1");
+    TestShop.Opened order = resale.sell("ada@example.org", "A-2");
+    succeeded(server.patch(shop.path(""), "{\"settings\":{\"purchaseLimit\":1}}"));
+    succeeded(server.put(shop.path("/checkout"), "{\"limitByMail\":true}"));
+    Function<String, TestServer.Response> enter =
+        name ->
+            server.send(
+                "PUT",
+                resale.path(order, "/buyer"),
+                server.publicKey(),
+                JsonObject.of(
+                        "key", shop.getAsShop(order).json("key"), "mail", name + "@example.org")
+                    .encode(),
+                Map.of());
+
+    for (int attempt = 0; attempt < 15; attempt++) {
+      assertThat(enter.apply("full").code()).isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+    }
+
+    IntStream.range(0, 15).forEach(friend -> succeeded(enter.apply("friend" + friend)));
+    assertThat(enter.apply("last").code()).isEqualTo("TOO_MANY_ADDRESSES");
   }
 
   private void useUpTheLimit() {
