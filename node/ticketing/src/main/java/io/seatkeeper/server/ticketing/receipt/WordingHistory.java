@@ -114,8 +114,14 @@ public record WordingHistory(
    * required is no version: its receipts get the next seller.
    */
   public WordingHistory withVersion(WordingVersion later) {
-    if (later.untilWallMillis <= untilWallMillis() || (requiresSeller() && later.lacksSeller())) {
+    if (requiresSeller() && later.lacksSeller()) {
       return this;
+    }
+    if (later.untilWallMillis <= untilWallMillis()) {
+      // Groups with a time of their own have issued receipts that only this version covers.
+      return requiredAfter != null && !versions.isEmpty() && versions.getLast().lacksSeller()
+          ? withVersion(new WordingVersion(untilWallMillis() + 1, later.event, later.seller))
+          : this;
     }
     List<WordingVersion> longer = new ArrayList<>(versions);
     if (!longer.isEmpty()

@@ -127,6 +127,18 @@ class DeferredReceiptTest {
   }
 
   @Test
+  void shouldKeepItsSellerThroughAChangeBeforeTheClockPassesTheMark() {
+    markByAClockThatIsAhead();
+    Opened order = gala.sell("ada@example.org", "A-1");
+    nameSeller("First Ltd");
+    String issued = receipt(order).body();
+
+    nameSeller("Second Ltd");
+
+    assertThat(receipt(order).body()).isEqualTo(issued).contains("First Ltd");
+  }
+
+  @Test
   void shouldWaitIfTheSellerIsRemovedDuringThePayment() {
     nameSeller("First Ltd");
     Opened order = gala.shop().order("A-1");
