@@ -12,6 +12,7 @@ import './office-order-timeline.js';
 import { OfficePart, pill } from './office-part.js';
 import { eventPlace } from './office-places.js';
 import { office } from './office-style.js';
+import { readOpenClaims } from './open-claims.js';
 import { paymentStyle, renderPayment } from './order-payment.js';
 import { cancelOrder } from './order-refund.js';
 import { allTickets, hasTickets, orderBadge, pricesOf } from './order-state.js';
@@ -43,6 +44,7 @@ export class OfficeOrder extends OfficePart {
     tickets: { state: true },
     missing: { state: true },
     returning: { state: true },
+    claims: { state: true },
   };
 
   static styles = [office, menuStyle, paymentStyle, css`
@@ -81,6 +83,8 @@ export class OfficeOrder extends OfficePart {
     this.missing = false;
     /** During a correction, the kind of ticket that it starts with, or empty. @type {string | null} */
     this.returning = null;
+    /** The open payments, refunds and disputes that the confirmation of an erasure names. @type {string[]} */
+    this.claims = [];
     this.mailPolls = 0;
     this.refund = new RefundWatch(this, () => (this.past || !this.order ? null : { ...this.order, event: this.event }), () => this.load());
   }
@@ -138,9 +142,18 @@ export class OfficeOrder extends OfficePart {
     return this.attempt(async () => this.load(await cancelOrder(this, { event: this.event, order: this.reference }, refunds)));
   }
 
+  considerErasure() {
+    return this.attempt(async () => {
+      this.claims = await readOpenClaims(this.desk, this.path());
+      await this.updateComplete;
+      this.openDialog('#erasure');
+    });
+  }
+
+  /** Only a confirmation that has named the money may override the node's rejection. */
   eraseBuyer() {
     return this.attempt(async () => {
-      await this.desk.delete(this.path('buyer'));
+      await this.desk.delete(this.path('buyer') + (this.claims.length > 0 ? '?force=true' : ''));
       this.say(text('buyerForgotten'));
       this.tell('attention-changed', null);
       await this.load();
@@ -216,7 +229,7 @@ export class OfficeOrder extends OfficePart {
         ${order.payment ? html`<a id="receipt" href=${receiptLink(order.link)} target="_blank" rel="noopener">${text('receipt')}</a>` : nothing}
         ${cancellable || erasable ? html`<hr>` : nothing}
         ${cancellable ? html`<button class="danger" id="cancel" ?disabled=${this.busy || !this.refund.status} @click=${() => this.openDialog('#cancellation')}>${text('cancel')}…</button>` : nothing}
-        ${erasable ? html`<button class="danger" id="forget" ?disabled=${this.busy} @click=${() => this.openDialog('#erasure')}>${text('buyerForget')}…</button>` : nothing}`) : nothing}</div>`;
+        ${erasable ? html`<button class="danger" id="forget" ?disabled=${this.busy} @click=${this.considerErasure}>${text('buyerForget')}…</button>` : nothing}`) : nothing}</div>`;
   }
 
   /** @param {Order} order */
@@ -237,6 +250,7 @@ export class OfficeOrder extends OfficePart {
   renderErasure() {
     return html`<dialog id="erasure" aria-labelledby="erasing"><form method="dialog" class="stack"><h2 id="erasing">${text('buyerForget')}</h2>
       <p>${text('buyerForgetMeans')}</p>
+      ${this.claims.length > 0 ? html`<p id="open-claims"><b>${this.claims.join(' ')}</b> ${text('claim.lost')}</p>` : nothing}
       <div class="line"><button class="stop" id="forget-now" @click=${this.eraseBuyer}>${text('buyerForget')}</button>
         <button class="plain" autofocus>${text('buyerKeep')}</button></div></form></dialog>`;
   }

@@ -16,6 +16,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -149,6 +150,27 @@ class BoxOfficeOrdersTest {
     clerk.awaitText(order + " has been cancelled and its seats released.");
 
     assertThat(show.status("S-A-1")).isEqualTo("free");
+    clerk.assertContent();
+  }
+
+  @Test
+  void shouldNameTheRefundDueBeforeItErasesTheBuyer() {
+    show.putOnSale();
+    show.setPrices(6500);
+    String order = show.buy("S-A-1");
+    String buyer = show.path("/orders/" + order + "/buyer");
+    server.put(buyer, "{'name':'Ada'}");
+    clerk.logIn().go("event/" + show.key() + "/seat/S-A-1");
+    clerk.click("#to-order");
+    clerk.click("#order-menu");
+    server.post(show.path("/orders/" + order + "/cancellation"), "{}");
+
+    clerk.click("#forget");
+
+    clerk.find("#open-claims").getByText(Pattern.compile("A refund of .*65.* is due")).waitFor();
+    clerk.click("#forget-now");
+    clerk.awaitText("No name or email address.");
+    assertThat(server.get(buyer)).doesNotContain("Ada");
     clerk.assertContent();
   }
 

@@ -138,6 +138,22 @@ class CellsTest {
   }
 
   @Test
+  void shouldEraseAPersonInNoCellWhileOneOwesThemMoney() {
+    String person = "{\"mail\":\"owed@example.org\"}";
+    TestShop west = open(us, "owed-us", "america");
+    TestShop.Opened cancelled = buy(west, "Stalls-A-1", "owed@example.org");
+    buy(open(us, "owed-eu", "europe"), "Stalls-A-1", "owed@example.org");
+    succeeded(west.step(cancelled, "cancellation", "{}"));
+
+    assertThat(eu.post("/v1/people/removal", person).code()).isEqualTo("BUYER_UNSETTLED");
+
+    assertThat(column(eu.post("/v1/people/search", "{\"text\":\"owed@example.org\"}"), "event"))
+        .containsExactlyInAnyOrder("owed-us", "owed-eu");
+    succeeded(west.step(cancelled, "refunds", "{\"refund\":\"back-1\"}"));
+    succeeded(eu.post("/v1/people/removal", person));
+  }
+
+  @Test
   void shouldEraseAPersonInEveryCell() {
     String person = "{\"mail\":\"both@example.org\"}";
     buy(open(us, "erase-us", "america"), "Stalls-A-1", "both@example.org");

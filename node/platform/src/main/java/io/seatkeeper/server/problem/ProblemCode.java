@@ -108,6 +108,7 @@ public enum ProblemCode {
   TRANSFER_UNKNOWN(404, "There is no such transfer."),
   TRANSFER_PENDING(409, "The ticket has been sent to somebody."),
   TOO_MANY_ADDRESSES(409, "Too many email addresses were entered for the order."),
+  BUYER_UNSETTLED(409, "A payment, refund or dispute of the buyer is open."),
   ENTRY_UNKNOWN(404, "There is no such waiting list entry."),
   TILL_UNKNOWN(404, "There is no such till."),
   TILL_CLOSED(409, "The till is closed."),

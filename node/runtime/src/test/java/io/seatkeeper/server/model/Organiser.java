@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** What organisers do to their events before, during and after a sale. */
 final class Organiser {
@@ -208,20 +209,56 @@ final class Organiser {
               run.eventually(() -> MailChecks.all(run));
               String owner = order.event.workspace.owner();
               if (run.random.nextBoolean()) {
-                run.change(
-                    owner,
+                eraseBy(
+                    run,
+                    order,
                     "DELETE " + Run.ORDER + "/buyer",
                     null,
                     order.event.key,
                     order.reference);
               } else {
-                run.change(owner, "POST /v1/people/removal", JsonObject.of("mail", order.mail));
+                eraseBy(run, order, "POST /v1/people/removal", JsonObject.of("mail", order.mail));
               }
               run.ledger.erased.put(order, order.mail);
               order.mail = "";
               // Resending must reach neither the erased buyer nor anybody who has the email.
               run.change(owner, "POST /v1/mails/failures/retries", new JsonObject());
             });
+  }
+
+  /**
+   * A buyer with money due is erased only by force. An automatic refund may settle the order at any
+   * moment, so the order is read before and after the request, and decides only if both agree.
+   */
+  private static void eraseBy(
+      Run run, Order order, String route, @Nullable JsonObject body, String... arguments) {
+    String owner = order.event.workspace.owner();
+    // A late payment can follow the expiry of an unpaid order's buyer.
+    boolean stored = !run.read(order, "/buyer").getString("mail").isEmpty();
+    boolean dueBefore = stored && showsMoneyDue(run, order);
+    boolean rejected = run.changeUnless("BUYER_UNSETTLED", owner, route, body, arguments).isEmpty();
+    Fault.require(
+        "an erasure is rejected exactly while money is due",
+        rejected == dueBefore || rejected == (stored && showsMoneyDue(run, order)),
+        order.reference);
+    if (rejected && body == null) {
+      run.change(owner, route + "?force=true", null, arguments);
+    } else if (rejected) {
+      run.change(owner, route, JsonObject.of("mail", order.mail, "force", true), arguments);
+    }
+  }
+
+  private static boolean showsMoneyDue(Run run, Order order) {
+    JsonObject shown = run.read(order, "");
+    String state = shown.getString("state");
+    JsonObject corrected = shown.getJsonObject("corrected", JsonObject.of("paid", 0, "owed", 0));
+    // A free order stays confirmed after a dearer ticket was added and paid.
+    return state.equals("refund-due")
+        || (state.equals("confirmed")
+            && shown.getLong("total") > 0
+            && corrected.getLong("paid") == 0)
+        || shown.getLong("refundDue") > 0
+        || corrected.getLong("owed") > 0;
   }
 
   private static boolean isUnsettled(Order order) {

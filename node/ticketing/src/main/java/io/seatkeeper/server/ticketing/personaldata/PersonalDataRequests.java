@@ -16,6 +16,7 @@ import io.seatkeeper.server.lifecycle.OnGoLive;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Request and response bodies for buyers' personal data. */
@@ -176,7 +177,11 @@ public final class PersonalDataRequests {
   @Json
   @ApiDoc
   public record Person(
-      @ApiDoc("The person's email address.") @FieldLimits(min = 3, max = MAIL) String mail) {}
+      @ApiDoc("The person's email address.") @FieldLimits(min = 3, max = MAIL) String mail,
+      @ApiDoc(
+              "Only for `POST /v1/people/removal`: erases the person although a payment, refund or"
+                  + " dispute is open. Nothing then shows to or from whom the money is due.")
+          @Nullable Boolean force) {}
 
   @Json
   @ResponseSchema
@@ -185,17 +190,37 @@ public final class PersonalDataRequests {
       @ApiDoc(
               "The number of issued invoices that keep their recipient's name, postal address and"
                   + " VAT number; absent if none.")
-          @Nullable Integer invoicesKept) {
-    public static Forgotten of(int records, int invoicesKept) {
-      return new Forgotten(records, invoicesKept == 0 ? null : invoicesKept);
+          @Nullable Integer invoicesKept,
+      @ApiDoc(
+              "The orders of those invoices, which no search finds by the person any more; absent"
+                  + " if none.")
+          @Nullable List<InvoicedOrder> invoiceOrders) {
+    public static Forgotten of(int records, List<InvoicedOrder> invoices) {
+      return of(records, invoices.size(), invoices);
+    }
+
+    /** A cell of an earlier release counts its invoices without naming them. */
+    private static Forgotten of(int records, int invoicesKept, List<InvoicedOrder> invoices) {
+      return new Forgotten(
+          records, invoicesKept == 0 ? null : invoicesKept, invoices.isEmpty() ? null : invoices);
     }
 
     public static Forgotten sum(List<Forgotten> parts) {
       return of(
           parts.stream().mapToInt(Forgotten::records).sum(),
-          parts.stream().mapToInt(part -> Objects.requireNonNullElse(part.invoicesKept, 0)).sum());
+          parts.stream().mapToInt(part -> Objects.requireNonNullElse(part.invoicesKept, 0)).sum(),
+          parts.stream()
+              .flatMap(part -> Stream.ofNullable(part.invoiceOrders))
+              .flatMap(List::stream)
+              .toList());
     }
   }
+
+  /** It has no name or address, because the idempotency cache stores the response. */
+  @Json
+  @ResponseSchema
+  public record InvoicedOrder(
+      @ApiDoc("The event's key.") String event, @ApiDoc("The order's reference.") String order) {}
 
   @Json
   @ApiDoc

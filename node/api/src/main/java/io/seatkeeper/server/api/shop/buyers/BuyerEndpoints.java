@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.export.SeatListQuery;
 import io.seatkeeper.server.api.shop.checkout.CheckoutForm;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
@@ -62,6 +63,7 @@ import org.jspecify.annotations.Nullable;
 public final class BuyerEndpoints {
   private static final String BUYER = "/v1/events/{event}/orders/{order}/buyer";
   private static final String RULE = "/v1/people/rule";
+  private static final String FORCE = "force";
   private static final int MAX_ATTEMPTS = 10;
   private static final int MAX_FOUND = 100;
 
@@ -77,6 +79,7 @@ public final class BuyerEndpoints {
   private final MarketingConsents consents;
   private final OrderReissuer reissuer;
   private final BuyerErasure erasure;
+  private final ErasureGuard erasureGuard;
 
   BuyerEndpoints(
       OrderService orders,
@@ -88,9 +91,11 @@ public final class BuyerEndpoints {
       MarketingConsents consents,
       MailGuard mailGuard,
       OrderReissuer reissuer,
-      BuyerErasure erasure) {
+      BuyerErasure erasure,
+      ErasureGuard erasureGuard) {
     this.reissuer = reissuer;
     this.erasure = erasure;
+    this.erasureGuard = erasureGuard;
     this.orders = orders;
     this.orderAccess = new OrderAccess(orders);
     this.personalData = personalData;
@@ -120,6 +125,7 @@ public final class BuyerEndpoints {
             .handle(this::set),
         Route.delete(BUYER, ORDER, SECRET)
             .allowing(BOX_OFFICE)
+            .booleanQuery(FORCE)
             .returning(204)
             .handle(this::eraseBuyer),
         Route.postUnkeyed("/v1/people/search", WORKSPACE, SECRET)
@@ -295,6 +301,9 @@ public final class BuyerEndpoints {
     if (!isStored(location, order)) {
       orders.find(WorkspaceScope.of(location.workspace), location.event, order);
     }
+    if (!SeatListQuery.parseFlag(exchange, FORCE, false)) {
+      erasureGuard.requireOrderSettled(location.workspace, location.group, order);
+    }
     eraseLinkedRecords(location, order);
     erasure.eraseOrder(location.workspace, location.group, order);
     return ApiResponse.empty(204);
@@ -329,8 +338,12 @@ public final class BuyerEndpoints {
   }
 
   private ApiResponse erasePerson(Exchange exchange) throws InterruptedException {
-    String mail = exchange.body(Person.class).mail();
+    Person person = exchange.body(Person.class);
+    String mail = person.mail();
     String workspace = exchange.credential().workspace();
+    if (!Boolean.TRUE.equals(person.force())) {
+      erasureGuard.requirePersonSettled(workspace, mail);
+    }
     for (StoredBuyer buyer : personalData.index().buyersWithAddress(workspace, mail)) {
       reissuer.beforeErasure(workspace, buyer);
     }

@@ -4,8 +4,12 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.ticketing.personaldata.KeptMetadata;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.Forgotten;
+import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.InvoicedOrder;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
+import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Erases buyers on request. Issued invoices keep their recipients. */
 record BuyerErasure(PersonalDataStore personalData, InvoiceRetention invoices) {
@@ -41,6 +45,14 @@ record BuyerErasure(PersonalDataStore personalData, InvoiceRetention invoices) {
   private Forgotten erase(List<PersonalDataRecord> records) throws InterruptedException {
     List<PersonalDataChange> kept = invoices.keepAmong(records);
     personalData.eraseOnRequest(records, kept);
-    return Forgotten.of(records.size(), kept.size());
+    Set<String> keptKeys = kept.stream().map(PersonalDataChange::key).collect(Collectors.toSet());
+    return Forgotten.of(
+        records.size(),
+        records.stream()
+            .filter(ReceiptRecipientStore.KIND::matches)
+            .filter(record -> keptKeys.contains(record.key()))
+            .map(ReceiptRecipientStore.KIND::parse)
+            .map(recipient -> new InvoicedOrder(recipient.event(), recipient.order()))
+            .toList());
   }
 }

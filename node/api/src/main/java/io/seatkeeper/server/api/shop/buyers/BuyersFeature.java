@@ -67,7 +67,8 @@ public final class BuyersFeature extends ApiFeature {
             consents,
             mailGuard,
             reissuer,
-            new BuyerErasure(personalData, invoices));
+            new BuyerErasure(personalData, invoices),
+            new ErasureGuard(orders, personalData, claims, context.cells()));
     addRoutes(buyers.routes());
     addRoutes(new ReissueEndpoint(orders, reissuer).route());
     checkoutGuard.setBuyerWriter(buyers::update);

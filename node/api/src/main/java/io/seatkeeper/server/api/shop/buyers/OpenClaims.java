@@ -32,8 +32,21 @@ record OpenClaims(
     return last == 0 ? 0 : retention.periodEndWallMillis(workspace, last);
   }
 
+  /**
+   * Whether an order awaits a payment, a refund or the decision of a dispute.
+   *
+   * @param order null if it was purged
+   */
+  boolean isOpen(String workspace, String group, String reference, @Nullable OrderView order) {
+    return (order != null && isOwed(order)) || disputes.isUndecided(workspace, group, reference);
+  }
+
+  private static boolean isOwed(OrderView order) {
+    return order.state() != OrderState.OPEN && order.isUnsettled();
+  }
+
   private long lastOwedWallMillis(OrderView order) {
-    if (order.state() != OrderState.OPEN && order.isUnsettled()) {
+    if (isOwed(order)) {
       return time.millis();
     }
     boolean wasOwed =

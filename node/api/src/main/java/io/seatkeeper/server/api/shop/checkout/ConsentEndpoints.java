@@ -102,6 +102,6 @@ final class ConsentEndpoints {
   private ApiResponse withdraw(Exchange exchange) throws InterruptedException {
     int records =
         consents.withdraw(exchange.credential().workspace(), exchange.body(Person.class).mail());
-    return ApiResponse.json(200, Forgotten.of(records, 0));
+    return ApiResponse.json(200, Forgotten.of(records, List.of()));
   }
 }

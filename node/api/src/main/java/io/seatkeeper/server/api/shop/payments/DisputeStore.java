@@ -162,6 +162,10 @@ public final class DisputeStore implements DisputeSink {
     return index.disputedOrders(workspace, group);
   }
 
+  public boolean isUndecided(String workspace, String group, String order) {
+    return index.disputesOf(workspace, group, order).stream().anyMatch(each -> !each.isClosed());
+  }
+
   /** The last time at which an order had an undecided dispute, which may be now; 0 for never. */
   public long lastDisputedWallMillis(String workspace, String group, String order) {
     return index.disputesOf(workspace, group, order).stream()

@@ -117,7 +117,7 @@ class ReadModelTest {
     sell(TestShop.open(server, "second"), "Stalls-A-1", "grace");
     succeeded(first.on(server).step(cancelled, "cancellation", "{}"));
     succeeded(server.put(first.path("/show"), "{\"startsAt\":\"2099-01-01T19:00:00Z\"}"));
-    succeeded(server.delete(first.path("/orders/" + cancelled.order() + "/buyer")));
+    succeeded(server.delete(first.path("/orders/" + cancelled.order() + "/buyer?force=true")));
     succeeded(server.patch("/v1/events/second", "{\"name\":\"Renamed\"}"));
     succeeded(server.delete("/v1/events/gone"));
     List<String> before = answers();

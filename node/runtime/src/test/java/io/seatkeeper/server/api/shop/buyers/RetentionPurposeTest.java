@@ -76,6 +76,43 @@ class RetentionPurposeTest {
   }
 
   @Test
+  void shouldEraseAnOrdersBuyerWhoIsOwedMoneyOnlyByForce() {
+    succeeded(shop.step(order, "cancellation", "{}"));
+
+    assertThat(server.delete(path("/buyer")).code()).isEqualTo("BUYER_UNSETTLED");
+    assertThat(name()).isEqualTo("Ada");
+
+    succeeded(server.delete(path("/buyer?force=true")));
+    assertThat(name()).isEqualTo("");
+  }
+
+  @Test
+  void shouldEraseAPersonWhoStillHasToPayOnlyByForce() {
+    Opened settled = openWithMetadata("Stalls-B-1", "4712");
+    put(shop.path("/orders/" + settled.order() + "/buyer"), ADA);
+    succeeded(shop.step(order, "corrections", "{\"taken\":[{\"label\":\"Stalls-A-2\"}]}"));
+
+    Response rejected = server.post("/v1/people/removal", ADA);
+
+    assertThat(rejected.code()).isEqualTo("BUYER_UNSETTLED");
+    assertThat(rejected.list("objects")).containsExactly(order.order());
+    assertThat(name()).isEqualTo("Ada");
+    assertThat(metadata(settled)).isNotNull();
+    succeeded(server.post("/v1/people/removal", "{\"mail\":\"ada@example.org\",\"force\":true}"));
+    assertThat(name()).isEqualTo("");
+  }
+
+  @Test
+  void shouldEraseABuyerOnRequestOnceTheRefundIsMade() {
+    succeeded(shop.step(order, "cancellation", "{}"));
+    succeeded(shop.step(order, "refunds", "{\"refund\":\"back-1\"}"));
+
+    succeeded(server.delete(path("/buyer")));
+
+    assertThat(name()).isEqualTo("");
+  }
+
+  @Test
   void shouldApplyAShorterPeriodToOldRecordsAfterADay() {
     dateIn(-10);
     passDays(0);

@@ -59,13 +59,32 @@ class PastDisputeTest {
     }
   }
 
+  @Test
+  void shouldNotEraseABuyerBeforeTheBankHasDecided(@TempDir Path directory) {
+    try (TestServer server = TestServer.start(directory)) {
+      TestShop shop = TestShop.open(server, "gala");
+      Opened order = shop.buy("Stalls-A-1");
+      String buyer = shop.path("/orders/" + order.order() + "/buyer");
+      succeeded(server.put(buyer, "{\"name\":\"Ada\"}"));
+
+      storeDispute(
+          server, order, String.valueOf(shop.getAsShop(order).json("payment")), "answered");
+
+      assertThat(server.delete(buyer).code()).isEqualTo("BUYER_UNSETTLED");
+    }
+  }
+
   private static void storeLostDispute(TestServer server, Opened order, String payment) {
+    storeDispute(server, order, payment, "lost");
+  }
+
+  private static void storeDispute(TestServer server, Opened order, String payment, String state) {
     String kept =
         """
-        {"event":"gala","order":"%s","payment":"%s","state":"lost","reason":"fraudulent",
+        {"event":"gala","order":"%s","payment":"%s","state":"%s","reason":"fraudulent",
          "amount":6750,"currency":"EUR","openedAt":"2026-11-01T10:00:00Z"}
         """
-            .formatted(order.order(), payment);
+            .formatted(order.order(), payment, state);
     String workspace = server.shard().read(view -> view.workspaces().getFirst().workspace());
     StorePaper store =
         new StorePaper(workspace, "dispute/dp_1", 0, Bytes.copyOf(kept.getBytes(UTF_8)));

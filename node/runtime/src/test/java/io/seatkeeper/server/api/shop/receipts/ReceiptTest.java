@@ -246,6 +246,8 @@ class ReceiptTest {
         succeeded(server.post("/v1/people/removal", "{\"mail\":\"ADA@example.org\"}"));
 
     assertThat(erased.number("invoicesKept")).isEqualTo(1);
+    assertThat(erased.list("invoiceOrders"))
+        .containsExactly(Map.of("event", "forgotten", "order", order.order()));
     assertThat(receipts(shop, order).json("recipient").toString()).contains("Example Ltd");
   }
 
