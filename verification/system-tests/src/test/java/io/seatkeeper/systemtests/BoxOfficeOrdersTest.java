@@ -16,7 +16,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -167,7 +166,7 @@ class BoxOfficeOrdersTest {
 
     clerk.click("#forget");
 
-    clerk.find("#open-claims").getByText(Pattern.compile("A refund of .*65.* is due")).waitFor();
+    clerk.find("#open-claims").getByText("A refund of €66.50 is due").waitFor();
     clerk.click("#forget-now");
     clerk.awaitText("No name or email address.");
     assertThat(server.get(buyer)).doesNotContain("Ada");
