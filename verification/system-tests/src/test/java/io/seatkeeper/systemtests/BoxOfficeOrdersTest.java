@@ -153,6 +153,27 @@ class BoxOfficeOrdersTest {
   }
 
   @Test
+  void shouldNameTheRefundDueBeforeItErasesTheBuyer() {
+    show.putOnSale();
+    show.setPrices(6500);
+    String order = show.buy("S-A-1");
+    String buyer = show.path("/orders/" + order + "/buyer");
+    server.put(buyer, "{'name':'Ada'}");
+    clerk.logIn().go("event/" + show.key() + "/seat/S-A-1");
+    clerk.click("#to-order");
+    clerk.click("#order-menu");
+    server.post(show.path("/orders/" + order + "/cancellation"), "{}");
+
+    clerk.click("#forget");
+
+    clerk.find("#open-claims").getByText("A refund of €66.50 is due").waitFor();
+    clerk.click("#forget-now");
+    clerk.awaitText("No name or email address.");
+    assertThat(server.get(buyer)).doesNotContain("Ada");
+    clerk.assertContent();
+  }
+
+  @Test
   void shouldNameASeatsHolderUntilTheBuyerIsErased() {
     show.putOnSale();
     show.setPrices(6500);
