@@ -40,6 +40,7 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
+import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory;
 import io.seatkeeper.server.ticketing.receipt.WordingHistory.EventWording;
@@ -75,6 +76,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
 
   static final String SELLER = "seller";
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
   private final ShardRouter shardRouter;
   private final EventArchive archive;
@@ -226,11 +228,14 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   private void requireSeller(EventMetadata event) throws InterruptedException {
     String workspace = event.workspace();
     // A replica that lags would draw the line before receipts that were already issued.
-    CommandDispatcher.catchUp(
-        sellerHistory(workspace).requiresSeller()
-            ? List.of(shardRouter.catalogue(), event.shard())
-            : shardRouter.shards(),
-        CATCH_UP_TIMEOUT);
+    CommandDispatcher.catchUp(List.of(shardRouter.catalogue(), event.shard()), CATCH_UP_TIMEOUT);
+    if (!sellerHistory(workspace).requiresSeller()) {
+      try {
+        CommandDispatcher.catchUp(shardRouter.eventShards(), CATCH_UP_TIMEOUT);
+      } catch (ProblemException _) {
+        // A shard without a leader issues no receipts, and must not stop this shard's payments.
+      }
+    }
     Versioned<WordingHistory> stored = histories.get(workspace, SELLER);
     if (!couldOmitSeller(event)) {
       return;
@@ -341,10 +346,13 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     if (seller == null
         || seller.hasName()
         || !order.wasCaptured()
+        || shardRouter.catalogue().read(ShardView::wallMillis) - MAX_CLOCK_SKEW.toMillis()
+            > issuedWallMillis
         || archive.workspaceMode(order.workspace()) != Mode.LIVE) {
       return seller;
     }
-    // Another node may have taken the payment, after a mark that this node has yet to apply.
+    // Another node may have taken the payment, after a mark that this node has yet to apply. This
+    // costs a log entry, which an export of old receipts must not pay for each of them.
     CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
     return knownSellerAt(order, issuedWallMillis, required);
   }

@@ -31,7 +31,8 @@ class DeferredReceiptTest {
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    server = TestServer.start(TestServer.config(directory).withWorkspace("main", Mode.LIVE));
+    server =
+        TestServer.start(TestServer.adjustableConfig(directory).withWorkspace("main", Mode.LIVE));
     gala = TestResale.open(server, "gala", 4);
   }
 
@@ -145,6 +146,20 @@ class DeferredReceiptTest {
     nameSeller(" ");
 
     assertThat(receipt(payUnchecked(order)).json("state")).isEqualTo("deferred");
+  }
+
+  @Test
+  void shouldReadOldReceiptsWithoutASellerWithoutWritingToTheLog() {
+    Opened old = payUnchecked(gala.shop().order("A-1"));
+    server.advance(Duration.ofMinutes(2));
+    succeeded(receipt(old));
+    long before = server.shard().status().index();
+
+    for (int read = 0; read < 50; read++) {
+      succeeded(receipt(old));
+    }
+
+    assertThat(server.shard().status().index() - before).isLessThan(50);
   }
 
   @Test
