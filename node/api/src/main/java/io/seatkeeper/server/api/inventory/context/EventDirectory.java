@@ -146,7 +146,9 @@ public final class EventDirectory implements AutoCloseable {
       throw inAnotherCell(groupOf(key));
     }
     EventMetadata read = readFromOwningShard(key);
-    if (read == null && awaitGroupArrival(groupOf(key))) {
+    if (read == null) {
+      // Even with nothing to wait for, the group may have arrived since the first read.
+      awaitGroupArrival(groupOf(key));
       read = readFromOwningShard(key);
     }
     if (read == null) {
@@ -262,15 +264,11 @@ public final class EventDirectory implements AutoCloseable {
     return shard == null ? null : shard.read(view -> read(shard, view, key));
   }
 
-  /**
-   * Waits until this node has applied a group's arrival, if it has applied only its departure.
-   *
-   * @return whether there was something to wait for
-   */
-  private boolean awaitGroupArrival(String group) {
+  /** Waits until this node has applied a group's arrival, if it has applied only its departure. */
+  private void awaitGroupArrival(String group) {
     ShardPlacementView placed = placementOf(group);
     if (placed != null && awaitEpoch(placed.shard(), group, placed.epoch())) {
-      return true;
+      return;
     }
     for (Shard shard : shards.eventShards()) {
       PlacementGroupView left = shard.read(view -> view.group(group));
@@ -278,10 +276,9 @@ public final class EventDirectory implements AutoCloseable {
       if (left.state() == GroupState.MOVED
           && target != null
           && awaitEpoch(target, group, left.epoch())) {
-        return true;
+        return;
       }
     }
-    return false;
   }
 
   private @Nullable ShardPlacementView placementOf(String group) {
