@@ -1,16 +1,21 @@
 package io.seatkeeper.replication.backup;
 
 import io.seatkeeper.replication.backup.BackupSegment.Entry;
+import io.seatkeeper.replication.state.LogReplay.Extent;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,11 +23,14 @@ import java.util.regex.Pattern;
  * The backup subfolder for one history of one cluster. It is named after both, so that backups
  * never mix, and has a folder for each node that backs up.
  */
-record ClusterBackupFolder(Path path, String cluster, long incarnation, int shards) {
+public record ClusterBackupFolder(Path path, String cluster, long incarnation, int shards) {
   private static final Pattern NAME =
       Pattern.compile("([0-9a-f-]{36})\\.([0-9a-f]{1,16})\\.(\\d{1,2})");
 
-  static ClusterBackupFolder of(Path folder, NodeIdentity node) {
+  /** Begins the name of a file in a node's folder, and is followed by the replaced cluster. */
+  private static final String PROMOTED = "promoted-after-";
+
+  public static ClusterBackupFolder of(Path folder, NodeIdentity node) {
     String cluster = node.cluster().toString();
     String name = cluster + "." + Long.toHexString(node.incarnation()) + "." + node.shards();
     return new ClusterBackupFolder(
@@ -69,15 +77,62 @@ record ClusterBackupFolder(Path path, String cluster, long incarnation, int shar
     return new LogBackupFolder(Objects.requireNonNull(path.getParent()), node.resolve(group));
   }
 
-  /** The latest entry of a log that one node has backed up, in any of its folders. */
-  Optional<Entry> latestEntry(NodeIdentity node, String group) throws IOException {
+  /** The end of a log, in whichever node's folder it is latest. */
+  public Optional<Extent> endOf(String group) throws IOException {
+    return latestEnd(nodeFolders(), group);
+  }
+
+  /** The end of a log as one node has backed it up, in any of its folders. */
+  public Optional<Extent> endOf(String group, NodeIdentity node) throws IOException {
+    return latestEnd(
+        nodeFolders().stream()
+            .filter(folder -> String.valueOf(folder.getFileName()).contains("." + node.node()))
+            .toList(),
+        group);
+  }
+
+  private Optional<Extent> latestEnd(List<Path> nodes, String group) throws IOException {
     List<Entry> ends = new ArrayList<>();
-    for (Path folder : nodeFolders()) {
-      if (String.valueOf(folder.getFileName()).contains("." + node.node())) {
-        lastEntry(logFolder(folder, group)).ifPresent(ends::add);
+    for (Path node : nodes) {
+      lastEntry(logFolder(node, group)).ifPresent(ends::add);
+    }
+    return ends.stream()
+        .max(Comparator.comparingLong(Entry::wallMillis))
+        .map(last -> new Extent(last.position(), last.wallMillis(), 0));
+  }
+
+  /** Records that this cluster sells in place of another, unless one of its nodes has done so. */
+  void recordPromotion(Path own, UUID replaced, Instant now) throws IOException {
+    Path file = own.resolve(PROMOTED + replaced);
+    if (!Files.exists(file)) {
+      Instant first = promotedInPlaceOf(replaced.toString()).orElse(now);
+      DurableFiles.replace(file, (first + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+  }
+
+  /** When a restore of this cluster, which is backed up beside it, was last promoted. */
+  public Optional<Instant> successorPromotedAt() throws IOException {
+    List<Instant> promotions = new ArrayList<>();
+    for (ClusterBackupFolder other : listIn(Objects.requireNonNull(path.getParent()))) {
+      other.promotedInPlaceOf(cluster).ifPresent(promotions::add);
+    }
+    return promotions.stream().max(Comparator.naturalOrder());
+  }
+
+  private Optional<Instant> promotedInPlaceOf(String replaced) throws IOException {
+    // Another installation's subfolder may belong to another user.
+    for (Path node : Files.isReadable(path) ? nodeFolders() : List.<Path>of()) {
+      Path file = node.resolve(PROMOTED + replaced);
+      if (Files.isReadable(file)) {
+        try {
+          return Optional.of(
+              Instant.parse(Files.readString(file, StandardCharsets.ISO_8859_1).strip()));
+        } catch (DateTimeParseException _) {
+          // Another node's folder may have an intact copy.
+        }
       }
     }
-    return ends.stream().max(Comparator.comparingLong(Entry::wallMillis));
+    return Optional.empty();
   }
 
   private Optional<Entry> lastEntry(LogBackupFolder log) throws IOException {

@@ -7,8 +7,6 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.backupfile.BackupKeys;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.replication.state.LogReplay.Extent;
-import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.PrivateFolder;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.TimeSource;
@@ -18,7 +16,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +51,7 @@ public final class ContinuousBackup implements AutoCloseable {
   private volatile long completeWallMillis;
   private BackupKeys keys = BackupKeys.NONE;
   private int generation;
+  private boolean promotionRecorded;
   private long cleanedNanos;
   private long replacedNanos;
 
@@ -111,14 +109,6 @@ public final class ContinuousBackup implements AutoCloseable {
     return backup;
   }
 
-  /** The end of a log as one node has backed it up; empty if it has backed up no entry. */
-  public static Optional<Extent> endOf(Path folder, NodeIdentity node, String log)
-      throws IOException {
-    return ClusterBackupFolder.of(folder, node)
-        .latestEntry(node, log)
-        .map(last -> new Extent(last.position(), last.wallMillis(), 0));
-  }
-
   public Path folder() {
     return settings.folder();
   }
@@ -158,6 +148,7 @@ public final class ContinuousBackup implements AutoCloseable {
     writers.values().forEach(ContinuousBackup::close);
     keys = currentKeys.get();
     generation = nextGeneration;
+    promotionRecorded = false;
     while (Files.exists(ownFolder(generation + 1))) {
       generation++;
     }
@@ -250,6 +241,11 @@ public final class ContinuousBackup implements AutoCloseable {
     if (time.nanos() - cleanedNanos >= CLEANUP_NANOS) {
       cleanedNanos = time.nanos();
       cleaner.deleteStale(ownFolder(generation));
+    }
+    UUID replaces = node.identity().replaces();
+    if (!promotionRecorded && replaces != null && released.getAsBoolean()) {
+      clusterBackupFolder.recordPromotion(ownFolder(generation), replaces, time.instant());
+      promotionRecorded = true;
     }
     if (time.nanos() - replacedNanos >= REPLACED_NANOS) {
       deleteReplacedClusters();

@@ -83,7 +83,8 @@ public final class RestoredDiskHandler {
               "Waiting for a majority of the other nodes; this node's log stays closed until then."
                   + " If the whole cluster was shut down cleanly and moved, stop all nodes and run"
                   + " on each: seatkeeper admin moved. If all of its disks were rolled back to"
-                  + " snapshots, run on one: seatkeeper admin recover.");
+                  + " snapshots, restore the continuous backup, or without one run on one node:"
+                  + " seatkeeper admin recover.");
         }
         config.time().sleep(Duration.ofMillis(AGAIN_MILLIS));
       }

@@ -42,6 +42,11 @@ public final class LogReplay {
    * @param lost how many entries it lacks that were on its disk once
    */
   public record Extent(SnapshotId last, long wallMillis, long lost) implements Comparable<Extent> {
+    /** A higher index alone could be that of a history which a rollback has abandoned. */
+    public boolean endsBefore(Extent other) {
+      return last.index() < other.last.index() && wallMillis < other.wallMillis;
+    }
+
     @Override
     public int compareTo(Extent other) {
       int terms = Long.compare(last.term(), other.last.term());

@@ -1,7 +1,10 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.storage.NodeIdentity;
+import io.seatkeeper.server.http.RollbackCheck;
 import java.io.IOException;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** Lets a cluster resume after its data directories were moved. */
@@ -17,7 +20,15 @@ import picocli.CommandLine.Command;
     })
 final class DataDirectoryMovedCommand extends AdminCommand.Subcommand {
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
+    BackupSettings backup = configuration().backup();
+    Optional<String> outdated =
+        backup == null
+            ? Optional.empty()
+            : new RollbackCheck(nodeConfig(), backup.folder()).findLaterHistory();
+    if (outdated.isPresent()) {
+      throw new CommandException(ExitCode.NOT_VERIFIED, outdated.get());
+    }
     return runOnCluster(
         setup -> {
           try {

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.cli;
 
+import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.ClusterBackupFolder;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.QuorumLossRecovery;
 import io.seatkeeper.replication.state.LogReplay.Extent;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Option;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:founded",
-      "1:nothing was changed: --accept-loss is missing, or a node of the cluster is running",
+      "1:nothing was changed: --accept-loss is missing, a node is running, or the backup is newer",
       "2:invalid usage",
       "3:a directory is unusable; the message says why"
     })
@@ -56,6 +58,7 @@ final class RecoverCommand extends AdminCommand.Subcommand {
     return runOnCluster(
         setup -> {
           try (QuorumLossRecovery recovery = QuorumLossRecovery.open(setup, others)) {
+            requireNoLaterBackup(recovery);
             printSurvivingData(recovery);
             return accepted ? bootstrap(setup, recovery) : rejectUnconfirmed();
           } catch (IOException e) {
@@ -63,6 +66,26 @@ final class RecoverCommand extends AdminCommand.Subcommand {
                 ExitCode.BROKEN, "The surviving data cannot be read: " + e.getMessage(), e);
           }
         });
+  }
+
+  /** A recovery would give up the sales that only the continuous backup still has. */
+  private void requireNoLaterBackup(QuorumLossRecovery recovery) throws IOException {
+    BackupSettings settings = configuration().backup();
+    if (settings == null) {
+      return;
+    }
+    ClusterBackupFolder backup = ClusterBackupFolder.of(settings.folder(), recovery.lostIdentity());
+    for (Map.Entry<String, List<QuorumLossRecovery.Copy>> log : recovery.copies().entrySet()) {
+      Extent end = backup.endOf(log.getKey()).orElse(null);
+      if (end != null && log.getValue().stream().allMatch(copy -> copy.extent().endsBefore(end))) {
+        throw new CommandException(
+            ExitCode.NOT_VERIFIED,
+            ("Nothing was changed. The backup in %s has the log %s until %s, which is later than"
+                    + " any surviving disk: run 'admin restore'. If the backup does not restore,"
+                    + " remove the section 'backup' from the configuration for this command.")
+                .formatted(settings.folder(), log.getKey(), formatTime(end.wallMillis())));
+      }
+    }
   }
 
   private static int bootstrap(ClusterSetup setup, QuorumLossRecovery recovery) throws IOException {

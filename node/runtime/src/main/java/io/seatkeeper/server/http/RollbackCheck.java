@@ -2,17 +2,17 @@ package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
-import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.replication.backup.ClusterBackupFolder;
 import io.seatkeeper.replication.state.LogReplay;
 import io.seatkeeper.replication.state.LogReplay.Extent;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.storage.OfflineDataDirectory;
-import io.seatkeeper.replication.storage.RaftGroupDirectory;
 import io.seatkeeper.replication.storage.StopReason;
 import io.seatkeeper.replication.storage.StorageException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
@@ -37,42 +37,46 @@ public record RollbackCheck(NodeConfig node, Path backupFolder) {
   private static final long BACKUP_TIMEOUT_SECONDS = 10;
 
   /**
+   * What the backup knows of this node.
+   *
+   * @param ends by sales log
+   * @param replacedAt when a restore of its cluster was promoted
+   */
+  private record Witness(Map<String, Extent> ends, Optional<Instant> replacedAt) {}
+
+  /**
    * Marks a member's outdated directory as a copy, so that it waits for a majority of the others
    * and rejoins. Call it before the node opens the directory, which adds entries to its logs.
    *
-   * @throws NodeStartException if a standalone node's directory is outdated
+   * @throws NodeStartException if a standalone node's directory is outdated, or may be
    */
   public void run() throws IOException, InterruptedException {
-    Instant backedUpUntil = findLaterBackup().orElse(null);
-    if (backedUpUntil == null) {
-      return;
-    }
-    String finding =
-        "%s is an older copy: its backup in %s goes on until %s, and the seats sold since would be sold again."
-            .formatted(node.dataDirectory(), backupFolder, backedUpUntil);
-    if (node.cluster() == null) {
-      throw NodeStartException.permanent(
-          StopReason.LOG,
-          finding + " Nothing was changed. Move it aside, and run 'seatkeeper admin restore'.");
-    }
-    LOG.warn("{} If all nodes were rolled back, run 'seatkeeper admin restore'.", finding);
-    try (DataDirectory directory = DataDirectory.openMember(node.dataDirectory())) {
-      directory.markAsCopy();
+    String finding = findLaterHistory().orElse(null);
+    if (node.cluster() != null) {
+      if (finding != null) {
+        LOG.warn("{}", finding);
+        try (DataDirectory directory = DataDirectory.openMember(node.dataDirectory())) {
+          directory.markAsCopy();
+        }
+      }
+    } else if (finding != null) {
+      throw NodeStartException.permanent(StopReason.LOG, finding + " Nothing was changed.");
+    } else if (isCopy() && !Files.isDirectory(backupFolder)) {
+      throw new NodeStartException(
+          ("%s is a copy, and %s is not there to show that it has the latest sales. Mount the"
+                  + " backup's disk, or create the folder if that backup is gone.")
+              .formatted(node.dataDirectory(), backupFolder));
     }
   }
 
-  /** The end of a log's backup that is later than the log. */
-  private Optional<Instant> findLaterBackup() throws InterruptedException {
+  /** Says for the operator why the directory is outdated; empty if nothing shows that it is. */
+  public Optional<String> findLaterHistory() throws InterruptedException {
     Path data = node.dataDirectory();
     if (!DataDirectory.hasBegun(data)) {
       return Optional.empty();
     }
     try (OfflineDataDirectory directory = OfflineDataDirectory.open(data)) {
-      for (Map.Entry<String, Extent> backedUp : readBackupEnds(directory).entrySet()) {
-        if (endsBefore(directory, backedUp.getKey(), backedUp.getValue())) {
-          return Optional.of(Instant.ofEpochMilli(backedUp.getValue().wallMillis()));
-        }
-      }
+      return compare(directory, readBackup(directory));
     } catch (IOException | StorageException e) {
       // The start itself repairs or reports what is wrong with the directory.
       LOG.debug("Could not compare {} with its backup", data, e);
@@ -82,35 +86,68 @@ public record RollbackCheck(NodeConfig node, Path backupFolder) {
     return Optional.empty();
   }
 
-  private Map<String, Extent> readBackupEnds(OfflineDataDirectory directory)
+  private Optional<String> compare(OfflineDataDirectory directory, Witness backup)
+      throws IOException {
+    // An original that ran on after that promotion is an installation of its own.
+    Instant replacedAt = backup.replacedAt.orElse(null);
+    if (replacedAt != null
+        && extentOf(directory, DataDirectory.MAIN).wallMillis() < replacedAt.toEpochMilli()) {
+      return Optional.of(
+          ("%s was replaced by a restore that was promoted at %s, and lacks the sales made since."
+                  + " Use the restored directory, or restore its backup from %s. To give those"
+                  + " sales up, move that cluster's subfolder out of there.")
+              .formatted(directory.root(), replacedAt, backupFolder));
+    }
+    for (Map.Entry<String, Extent> log : backup.ends.entrySet()) {
+      Extent end = log.getValue();
+      // The marker usually spares reading the whole log.
+      if (directory.group(log.getKey()).durableIndex() < end.last().index()
+          && extentOf(directory, log.getKey()).endsBefore(end)) {
+        return Optional.of(
+            ("%s is an older copy: its backup in %s goes on until %s, and the seats sold since"
+                    + " would be sold again. Unless other nodes have the later sales, move it aside"
+                    + " and run 'seatkeeper admin restore'.")
+                .formatted(directory.root(), backupFolder, Instant.ofEpochMilli(end.wallMillis())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Witness readBackup(OfflineDataDirectory directory)
       throws ExecutionException, TimeoutException, InterruptedException {
-    FutureTask<Map<String, Extent>> read =
+    ClusterBackupFolder backup = ClusterBackupFolder.of(backupFolder, directory.identity());
+    FutureTask<Witness> read =
         new FutureTask<>(
             () -> {
               Map<String, Extent> ends = new HashMap<>();
               for (String log : directory.logs()) {
                 if (!log.equals(NodeIdentity.PEOPLE)) {
-                  ContinuousBackup.endOf(backupFolder, directory.identity(), log)
-                      .ifPresent(end -> ends.put(log, end));
+                  backup.endOf(log, directory.identity()).ifPresent(end -> ends.put(log, end));
                 }
               }
-              return ends;
+              return new Witness(ends, backup.successorPromotedAt());
             });
     Thread.ofPlatform().name("rollback check").daemon().start(read);
     return read.get(BACKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
-  private static boolean endsBefore(OfflineDataDirectory directory, String log, Extent backedUp)
-      throws IOException {
-    RaftGroupDirectory files = directory.group(log);
-    // The marker usually spares reading the whole log.
-    if (files.durableIndex() >= backedUp.last().index()) {
+  private static Extent extentOf(OfflineDataDirectory directory, String log) throws IOException {
+    return new LogReplay(
+            directory.group(log),
+            directory.identity().incarnation(),
+            SeatEngineStateMachine.FACTORY)
+        .extent();
+  }
+
+  private boolean isCopy() throws IOException {
+    if (!DataDirectory.hasBegun(node.dataDirectory())) {
       return false;
     }
-    Extent own =
-        new LogReplay(files, directory.identity().incarnation(), SeatEngineStateMachine.FACTORY)
-            .extent();
-    // The index alone could be that of a history which an earlier rollback has abandoned.
-    return own.last().index() < backedUp.last().index() && own.wallMillis() < backedUp.wallMillis();
+    try (DataDirectory directory = DataDirectory.open(node.dataDirectory())) {
+      return directory.isCopy();
+    } catch (StorageException _) {
+      // The start reports it.
+      return false;
+    }
   }
 }

@@ -8,6 +8,7 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.storage.DataDirectory;
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.http.ServerConfig;
@@ -133,6 +134,28 @@ class RestoreCommandsTest {
     assertThat(receipt(gala, earlier)).isEqualTo(receipt);
     assertThat(receipt(gala, gala.on(server).buy("Stalls-A-2")))
         .containsPattern("GALA/R[0-9A-F]{6}-000001");
+  }
+
+  @Test
+  void shouldNeitherRecoverNorResumeADirectoryThatIsOlderThanItsBackup() throws Exception {
+    TestShop gala = TestShop.open(server, "gala");
+    server.close();
+    DurableFiles.copyTree(root.resolve("old"), root.resolve("copy"));
+    server = server.joinedBy(server.server().config());
+    Files.createDirectory(root.resolve("backup"));
+    server.server().startBackup(backupSettings(), "n1");
+    gala.on(server).buy("Stalls-A-1");
+    server.closeWithBackup();
+    String config =
+        configOption(
+            root.resolve("copy"),
+            "backup: {folder: '%s'}\nnode: {name: n1}\ncluster: {address: '%s', seeds: ['%2$s'], plain-text: true}"
+                .formatted(root.resolve("backup"), "127.0.0.1:" + FreePort.any()));
+
+    assertThatThrownBy(() -> run(new RecoverCommand(), config, "--accept-loss"))
+        .hasMessageContainingAll("Nothing was changed", "admin restore");
+    assertThatThrownBy(() -> run(new DataDirectoryMovedCommand(), config))
+        .hasMessageContainingAll("is an older copy", "admin restore");
   }
 
   private String receipt(TestShop shop, Opened order) {

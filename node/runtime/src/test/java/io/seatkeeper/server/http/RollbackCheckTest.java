@@ -8,8 +8,10 @@ import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.backup.BackupSettings;
+import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.DurableFiles;
+import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.payment.PaymentSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class RollbackCheckTest {
   @TempDir private static Path root;
+  private static TestServer original;
 
   @BeforeAll
   static void copyTheDirectoryBeforeAndAfterASale() throws IOException {
@@ -35,6 +38,7 @@ class RollbackCheckTest {
     server.server().startBackup(new BackupSettings(backup, 20, BackupSettings.KEEP_MILLIS), "n1");
     shop.on(server).buy("Stalls-A-1");
     server.closeWithBackup();
+    original = server;
     DurableFiles.copyTree(root.resolve("data"), root.resolve("moved"));
   }
 
@@ -52,8 +56,40 @@ class RollbackCheckTest {
   }
 
   @Test
-  void shouldAcceptAnyDirectoryWhileTheBackupDiskIsAway() {
-    assertThatNoException().isThrownBy(standalone("older", "away")::run);
+  void shouldAcceptTheOriginalWhileTheBackupDiskIsAway() {
+    assertThatNoException().isThrownBy(standalone("data", "away")::run);
+  }
+
+  @Test
+  void shouldRejectACopyWhileTheBackupDiskIsAway() {
+    assertThatExceptionOfType(NodeStartException.class)
+        .isThrownBy(standalone("older", "away")::run)
+        .withMessageContaining("Mount the backup's disk")
+        .matches(failure -> !failure.isPermanent());
+  }
+
+  @Test
+  void shouldRejectTheDirectoryFromBeforeARestoreOnceThatIsPromoted(@TempDir Path disks)
+      throws Exception {
+    Path backup = disks.resolve("backup");
+    DurableFiles.copyTree(root.resolve("backup"), backup);
+    Path restored = disks.resolve("restored");
+    var _ =
+        ClusterRestore.restore(
+            RestorePoint.find(backup, null), SavedKeys.of(original), restored, original.time());
+    BackupSettings settings = new BackupSettings(backup, 20, BackupSettings.KEEP_MILLIS);
+    RollbackCheck check = new RollbackCheck(NodeConfig.in(root.resolve("data")), backup);
+
+    TestServer quarantined = original.joinedBy(TestServer.config(restored));
+    quarantined.server().startBackup(settings, "n1");
+    quarantined.closeWithBackup();
+    assertThat(check.findLaterHistory()).isEmpty();
+
+    TestServer promoted = original.joinedBy(TestServer.config(restored));
+    TestShop.succeeded(promoted.post("/v1/restore/promotion", "{}"));
+    promoted.server().startBackup(settings, "n1");
+    promoted.closeWithBackup();
+    assertThat(check.findLaterHistory().orElseThrow()).contains("was replaced by a restore");
   }
 
   @Test
