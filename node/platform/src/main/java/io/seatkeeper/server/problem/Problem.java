@@ -127,6 +127,11 @@ public record Problem(
     return Character.toUpperCase(words.charAt(0)) + words.substring(1) + '.';
   }
 
+  /** Returns a copy that explains a more specific cause than its code's usual text. */
+  public Problem withDetail(String text) {
+    return copyWith(copy -> copy.detail = text);
+  }
+
   /** Returns a copy that names a field, header or parameter. */
   public Problem withField(String aboutField) {
     return copyWith(copy -> copy.field = aboutField);
@@ -183,7 +188,7 @@ public record Problem(
         type,
         title,
         status,
-        detail,
+        copy.detail,
         code,
         number,
         copy.objects,
@@ -197,6 +202,7 @@ public record Problem(
   }
 
   private final class Builder {
+    String detail = detail();
     @Nullable List<String> objects = objects();
     @Nullable String field = field();
     @Nullable String pointer = pointer();

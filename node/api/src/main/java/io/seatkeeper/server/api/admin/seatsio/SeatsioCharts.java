@@ -312,10 +312,9 @@ final class SeatsioCharts {
         throw EventDirectory.notCaughtUp();
       }
       List<Long> key = request.key;
-      eventChartUpdater.switchVersion(
+      eventChartUpdater.followPublishedVersion(
           new RequestKey(key.get(0), key.get(1), key.get(2), key.get(3)),
-          events.findByNativeKey(event.workspace(), event.key()),
-          0);
+          events.findByNativeKey(event.workspace(), event.key()));
       var _ =
           configs.edit(
               events.findByNativeKey(event.workspace(), event.key()), SeatsioForSale::reapply);

@@ -9,7 +9,6 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
-import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
@@ -22,13 +21,12 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +35,7 @@ import java.util.stream.Stream;
  */
 public final class EventChartUpdater {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
+  private static final int MAX_NAMED = 20;
 
   private final ShardRouter shards;
   private final CommandDispatcher dispatcher;
@@ -64,7 +63,31 @@ public final class EventChartUpdater {
    */
   public Reply switchVersion(RequestKey key, EventMetadata metadata, int version)
       throws InterruptedException {
-    return changeInTurn(metadata, current -> switchFrom(current, key, metadata, version));
+    return changeInTurn(
+        metadata,
+        current -> {
+          ChartView next = charts.require(metadata.workspace(), metadata.chart(), version);
+          ChartView reached = current;
+          for (Venue step : stepsThatKeepWithheldPlaces(metadata, current, next)) {
+            Map<String, Integer> capacities = carriedOver(metadata, reached.venue(), step);
+            reached = charts.storeForEvent(reached, CapacityOverrides.resize(step, capacities));
+            var _ = submit(metadata, reached, Request::unkeyed);
+          }
+          return switchFrom(reached, key, metadata, next);
+        });
+  }
+
+  /**
+   * Switches an event to the newest version as Seats.io does, for which a renamed place is a new
+   * one, without its block or channel.
+   */
+  public Reply followPublishedVersion(RequestKey key, EventMetadata metadata)
+      throws InterruptedException {
+    return changeInTurn(
+        metadata,
+        current ->
+            switchFrom(
+                current, key, metadata, charts.require(metadata.workspace(), metadata.chart(), 0)));
   }
 
   /** Switches an event to a copy of its own chart version with other capacities, by label. */
@@ -95,17 +118,75 @@ public final class EventChartUpdater {
     }
   }
 
-  private Reply switchFrom(ChartView current, RequestKey key, EventMetadata metadata, int version)
+  private static Venue inOrderOf(Venue now, Venue next) {
+    return IndexPreservingVenueRevision.preservesIndexes(now, next)
+        ? next
+        : IndexPreservingVenueRevision.of(now, next);
+  }
+
+  /**
+   * The versions, in the event's order, through which it must pass so that its withheld places keep
+   * their identity: the organiser may have renamed them in one and moved them in the next. There
+   * are usually none.
+   */
+  private List<Venue> stepsThatKeepWithheldPlaces(
+      EventMetadata metadata, ChartView current, ChartView next) {
+    WithheldPlaces withheld = metadata.read((_, event) -> WithheldPlaces.of(event));
+    Venue direct = inOrderOf(current.venue(), next.venue());
+    List<String> replaced = withheld.replacedBetween(current.venue(), direct);
+    if (replaced.isEmpty()) {
+      return List.of();
+    }
+    List<Venue> steps = new ArrayList<>();
+    Venue reached = current.venue();
+    for (ChartView version : versionsBetween(current, next)) {
+      Venue step = inOrderOf(reached, version.venue());
+      if (!isSameLayout(reached, step) && keepsPlaces(metadata, withheld, reached, step)) {
+        steps.add(step);
+        reached = step;
+        if (keepsPlaces(metadata, withheld, step, inOrderOf(step, next.venue()))) {
+          return steps;
+        }
+      }
+    }
+    throw mayPutOnSale(replaced, conflictingLabels(metadata, direct));
+  }
+
+  private static boolean keepsPlaces(
+      EventMetadata metadata, WithheldPlaces withheld, Venue before, Venue after) {
+    return withheld.replacedBetween(before, after).isEmpty()
+        && conflictingLabels(metadata, after).isEmpty();
+  }
+
+  private List<ChartView> versionsBetween(ChartView from, ChartView to) {
+    return shards.catalogue().read(view -> view.chartVersions(to.workspace(), to.chart())).stream()
+        .filter(each -> each.version() > from.version() && each.version() < to.version())
+        .sorted(Comparator.comparingInt(ChartView::version))
+        .toList();
+  }
+
+  private static ProblemException mayPutOnSale(List<String> replaced, List<String> taken) {
+    List<String> labels = Stream.concat(taken.stream(), replaced.stream()).distinct().toList();
+    return Problem.of(Rejection.PLACES_IN_USE, "")
+        .withDetail(
+            ("This version of the chart adds places, and lacks some that are sold, held, blocked or"
+                 + " allocated: %s. Keep or release them, or rename and move them in two updates.")
+                .formatted(
+                    String.join(", ", labels.subList(0, Math.min(labels.size(), MAX_NAMED)))))
+        .withObjects(labels)
+        .toException();
+  }
+
+  private Reply switchFrom(
+      ChartView current, RequestKey key, EventMetadata metadata, ChartView wanted)
       throws InterruptedException {
-    ChartView next = charts.require(metadata.workspace(), metadata.chart(), version);
     Venue now = current.venue();
-    Map<String, Integer> capacities = carriedOver(metadata, now, next.venue());
-    boolean reindexes = !IndexPreservingVenueRevision.preservesIndexes(now, next.venue());
-    Venue venue = reindexes ? IndexPreservingVenueRevision.of(now, next.venue()) : next.venue();
-    requireNoneInUse(metadata.readOr(List.of(), (_, event) -> replacedLabels(event, venue)));
+    Map<String, Integer> capacities = carriedOver(metadata, now, wanted.venue());
+    Venue venue = inOrderOf(now, wanted.venue());
+    ChartView next = wanted;
     if (!capacities.isEmpty()) {
       next = charts.storeForEvent(current, CapacityOverrides.resize(venue, capacities));
-    } else if (reindexes) {
+    } else if (!IndexPreservingVenueRevision.preservesIndexes(now, wanted.venue())) {
       next = charts.storeShared(current, venue);
     }
     Reply reply = submit(metadata, next, command -> new Request(command, key));
@@ -137,33 +218,6 @@ public final class EventChartUpdater {
           .withObjects(labels)
           .toException();
     }
-  }
-
-  /**
-   * The places that are not on public sale, and that a venue removes while it adds others of their
-   * kind. A place that is both renamed and moved looks like that, and would lose its block or
-   * allocation.
-   */
-  private static List<String> replacedLabels(EventView event, Venue next) {
-    Venue now = event.venue();
-    Set<Integer> addedKinds =
-        IntStream.range(0, next.objectCount())
-            .filter(object -> exists(next, object) && !exists(now, object))
-            .mapToObj(object -> next.object(object).kind().number())
-            .collect(Collectors.toSet());
-    return IntStream.range(0, now.objectCount())
-        .filter(object -> exists(now, object) && !exists(next, object))
-        .filter(object -> addedKinds.contains(now.object(object).kind().number()))
-        .filter(
-            object ->
-                event.freeToPublic(object)
-                    < (now.areaOf(object) < 0 ? 1 : now.object(object).capacity()))
-        .mapToObj(object -> now.object(object).label())
-        .toList();
-  }
-
-  private static boolean exists(Venue venue, int object) {
-    return object < venue.objectCount() && !venue.object(object).isRemoved();
   }
 
   /** Whether a switch to the newest version would change nothing. */

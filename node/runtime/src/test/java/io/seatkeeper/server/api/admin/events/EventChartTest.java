@@ -142,6 +142,47 @@ class EventChartTest {
   }
 
   @Test
+  void shouldKeepABlockWhenAnEventSkipsTheVersionThatRenamedItsSeat() {
+    drawRow("skipping", "R1", 20);
+    create(server, "skipping", "skipping");
+    update("skipping", "R1-2", "blockReason", "camera");
+    drawRow("skipping", "A", 20);
+    drawRow("skipping", "A", 50);
+
+    succeeded(change(server, "skipping", 0));
+
+    assertThat(hold(server, "skipping", server.token(), "A-2").code()).isEqualTo("OBJECT_BLOCKED");
+    succeeded(hold(server, "skipping", server.token(), "A-1"));
+    assertThat(server.get("/v1/events/skipping/chart-status").json("upToDate")).isEqualTo(true);
+  }
+
+  private static void drawTable(String chart, boolean whole) {
+    String drawing =
+        """
+        {"name": "Hall", "categories": {"list": [{"key": 1, "label": "Tables"}]}, "subChart": {"tables": [
+          {"label": "T1", "categoryKey": 1, "bookAsAWhole": %s, "center": {"x": 0, "y": 0}, "radius": 20,
+           "seats": [{"label": "1", "x": 30, "y": 0}, {"label": "2", "x": -30, "y": 0}]}]}}
+        """;
+    succeeded(server.post("/v1/charts/" + chart, drawing.formatted(whole)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldNotPutAWithheldTableOnSaleByChangingHowItIsSold(boolean whole) {
+    String event = "table-" + whole;
+    String label = whole ? "T1" : "T1-1";
+    drawTable(event, whole);
+    create(server, event, event);
+    update(event, label, "blockReason", "sponsor");
+    drawTable(event, !whole);
+
+    Response rejected = change(server, event, 0);
+
+    assertThat(rejected.list("objects")).containsExactly(label);
+    assertThat(rejected.json("detail").toString()).contains("blocked or allocated: " + label);
+  }
+
+  @Test
   void shouldRemoveABlockedSeatIfNoneIsAdded() {
     draw(server, "trimmed", 1, 4);
     create(server, "trimmed", "trimmed");
