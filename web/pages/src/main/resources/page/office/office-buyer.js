@@ -76,17 +76,21 @@ export class OfficeBuyer extends OfficePart {
     this.dialog.close();
     return this.attempt(async () => {
       if (wrong) {
-        await this.store({ name: this.buyer.name, mail: '' });
+        // A stranger's address must go even if money is due, and it may be all that the order has.
+        await this.store({ name: this.buyer.name, mail: '' }, '?force=true');
       }
       await this.desk.post(eventPath(this.order.event, 'orders', this.order.order, 'reissue'));
       this.report(text('reissued'));
     });
   }
 
-  /** @param {object} details */
-  async store(details) {
+  /**
+   * @param {object} details
+   * @param {string} [query]
+   */
+  async store(details, query = '') {
     const { language } = this.buyer;
-    this.buyer = await this.desk.put(eventPath(this.order.event, 'orders', this.order.order, 'buyer'), { ...details, ...(language ? { language } : {}) });
+    this.buyer = await this.desk.put(eventPath(this.order.event, 'orders', this.order.order, 'buyer') + query, { ...details, ...(language ? { language } : {}) });
   }
 
   /** @param {string} message */

@@ -120,6 +120,7 @@ public final class BuyerEndpoints {
             .allowing(BOX_OFFICE)
             .with(NEEDS_LINK_KEY)
             .replaying(Route.Replay.CURRENT_STATE)
+            .booleanQuery(FORCE)
             .accepting(NewBuyer.class)
             .returning(200, KeptBuyer.class)
             .handle(this::set),
@@ -234,6 +235,12 @@ public final class BuyerEndpoints {
           "/name", "Enter the name on one line, without control characters.");
     }
     boolean anonymous = name.isEmpty() && mail.isEmpty();
+    if (anonymous
+        && before != null
+        && !(before.buyer().name() + before.buyer().mail()).isEmpty()
+        && found.order().state() != OrderState.OPEN) {
+      requireErasable(exchange, BuyerLocation.of(event), order);
+    }
     CheckoutRecord checkout =
         form.applyRequest(
             found,
@@ -301,12 +308,17 @@ public final class BuyerEndpoints {
     if (!isStored(location, order)) {
       orders.find(WorkspaceScope.of(location.workspace), location.event, order);
     }
-    if (!SeatListQuery.parseFlag(exchange, FORCE, false)) {
-      erasureGuard.requireOrderSettled(location.workspace, location.group, order);
-    }
+    requireErasable(exchange, location, order);
     eraseLinkedRecords(location, order);
     erasure.eraseOrder(location.workspace, location.group, order);
     return ApiResponse.empty(204);
+  }
+
+  private void requireErasable(Exchange exchange, BuyerLocation location, String order)
+      throws InterruptedException {
+    if (!SeatListQuery.parseFlag(exchange, FORCE, false)) {
+      erasureGuard.requireOrderSettled(location.workspace, location.group, order);
+    }
   }
 
   private void eraseLinkedRecords(BuyerLocation location, String order)

@@ -100,7 +100,7 @@ final class ErasureGuard {
   private static Problem unsettled(List<String> references) {
     return Problem.of(
             ProblemCode.BUYER_UNSETTLED,
-            "A payment, refund or dispute is open for "
+            "A payment, a refund, a dispute or a decision after a restore is open for "
                 + String.join(", ", references)
                 + ". Settle it first, or set force to true to erase the buyer all the same.")
         .withObjects(references);

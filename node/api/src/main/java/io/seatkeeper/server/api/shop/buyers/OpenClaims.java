@@ -33,12 +33,14 @@ record OpenClaims(
   }
 
   /**
-   * Whether an order awaits a payment, a refund or the decision of a dispute.
+   * Whether an order awaits a payment, a refund, or a decision on a dispute or after a restore.
    *
    * @param order null if it was purged
    */
   boolean isOpen(String workspace, String group, String reference, @Nullable OrderView order) {
-    return (order != null && isOwed(order)) || disputes.isUndecided(workspace, group, reference);
+    return (order != null && isOwed(order))
+        || disputes.isUndecided(workspace, group, reference)
+        || laterSales.findPending(workspace, group, reference) != null;
   }
 
   private static boolean isOwed(OrderView order) {

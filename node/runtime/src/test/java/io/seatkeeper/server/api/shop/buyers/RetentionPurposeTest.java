@@ -87,6 +87,18 @@ class RetentionPurposeTest {
   }
 
   @Test
+  void shouldEmptyTheDetailsOfABuyerWhoIsOwedMoneyOnlyByForce() {
+    succeeded(shop.step(order, "cancellation", "{}"));
+    String nobody = "{\"name\":\"\",\"mail\":\"\"}";
+
+    assertThat(server.put(path("/buyer"), nobody).code()).isEqualTo("BUYER_UNSETTLED");
+    assertThat(name()).isEqualTo("Ada");
+
+    succeeded(server.put(path("/buyer?force=true"), nobody));
+    assertThat(name()).isEqualTo("");
+  }
+
+  @Test
   void shouldEraseAPersonWhoStillHasToPayOnlyByForce() {
     Opened settled = openWithMetadata("Stalls-B-1", "4712");
     put(shop.path("/orders/" + settled.order() + "/buyer"), ADA);
