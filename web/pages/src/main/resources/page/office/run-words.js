@@ -65,8 +65,9 @@ export function dateState(date) {
 export function dateRangeOf(dates) {
   const dated = dates.filter(({ startsAt }) => startsAt);
   const first = dated.slice(0, 1).map(({ startsAt = '', timeZone }) => ({ at: startsAt, timeZone }));
-  const last = dated.slice(-1).map(({ startsAt = '', endsAt = '', timeZone }) =>
-    ({ at: Date.parse(endsAt) - Date.parse(startsAt) > LONGEST_NIGHT_MILLIS ? endsAt : startsAt, timeZone }));
+  const last = dated.map(({ startsAt = '', endsAt = '', timeZone }) =>
+    ({ at: Date.parse(endsAt) - Date.parse(startsAt) > LONGEST_NIGHT_MILLIS ? endsAt : startsAt, timeZone }))
+    .sort((one, other) => Date.parse(one.at) - Date.parse(other.at)).slice(-1);
   const ends = (/** @type {Intl.DateTimeFormatOptions} */ parts) => [...new Set([...first, ...last].map(({ at, timeZone }) => timeAt(at, timeZone, parts)))];
   const days = ends({ day: 'numeric', month: 'short', year: 'numeric' });
   const withinYear = days.length > 1 && ends({ year: 'numeric' }).length === 1;
