@@ -17,6 +17,9 @@ const text = textsOf('about');
 /** The form's times by their ids, with their names in the API. */
 const TIMES = /** @type {const} */ ({ starts: 'startsAt', doors: 'doorsAt', ends: 'endsAt', 'sale-ends': 'saleEndsAt' });
 
+/** The times that follow the start by their ids, with their names in `rescheduling.keep`. */
+const KEPT_TIMES = /** @type {const} */ ({ doors: 'doors', ends: 'end', 'sale-ends': 'sales-end' });
+
 /** @typedef {{name?: string, street?: string, postalCode?: string, town?: string, country?: string}} Place */
 /**
  * @typedef {{subtitle?: string, startsAt?: string, endsAt?: string, doorsAt?: string, timeZone?: string, place?: Place,
@@ -134,8 +137,10 @@ export class OfficeShow extends OfficePart {
       this.say(text('noSuchTime', { field: text(`field.${skipped}`) }), 'warn');
       return;
     }
-    // The form has moved its own times already.
-    const keep = ['doors', 'end', 'sales-end', ...(this.field('move-deadlines')?.checked === false ? ['tiers', 'payment-deadlines'] : [])];
+    // Between two starts, the form has moved its own times already. Only the server knows those of a withdrawn start.
+    const hasMoved = Boolean(this.stored.starts && show.startsAt);
+    const times = Object.entries(KEPT_TIMES).filter(([id]) => hasMoved || this.pinned.has(id)).map(([, time]) => time);
+    const keep = [...times, ...(this.field('move-deadlines')?.checked === false ? ['tiers', 'payment-deadlines'] : [])];
     const rescheduling = { keep, notifyBuyers: this.field('notify')?.checked, allowSameTime: this.field('twin')?.checked };
     const name = this.field('name').value.trim();
     await this.attempt(() => saveForDates(this, 'details', () => this.store(name, show, rescheduling), this.settingsToShare(), rescheduling.notifyBuyers));

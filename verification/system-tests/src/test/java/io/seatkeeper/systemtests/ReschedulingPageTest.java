@@ -70,6 +70,28 @@ class ReschedulingPageTest {
   }
 
   @Test
+  void shouldMoveTheTimesOfAClearedStartToTheNextOne() {
+    TestShop shop = open("cleared", MAY);
+    try (BoxOfficeClerk clerk = clerk(Look.LIGHT, "cleared/show")) {
+      clerk.find("#tell").waitFor();
+      clerk.fill("#starts", "");
+      clerk.click("#save-show");
+      clerk.awaitText("Saved.");
+    }
+    try (BoxOfficeClerk clerk = clerk(Look.LIGHT, "cleared/show")) {
+      clerk.find("#tell").waitFor();
+
+      clerk.fill("#starts", "2099-06-10T20:00");
+      clerk.click("#save-show");
+
+      clerk.awaitText("Saved.");
+      assertThat(server.get(shop.path("/show")).body())
+          .contains("\"doorsAt\":\"2099-06-10T19:15", "\"endsAt\":\"2099-06-10T22:30")
+          .contains("\"saleEndsAt\":\"2099-06-10T19:30");
+    }
+  }
+
+  @Test
   void shouldOfferToAnnounceTheStartOfAnEventThatHadNone() {
     open("undated", "{'timeZone':'UTC'}");
     try (BoxOfficeClerk clerk = clerk(Look.LIGHT, "undated/show")) {

@@ -41,6 +41,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventTimeRules;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.receipts.TaxStore;
+import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
@@ -68,6 +69,7 @@ public final class EventCopier {
   private final PromoCodeStore codes;
   private final TaxStore taxes;
   private final CopyPlanner planner;
+  private final EventRescheduler rescheduler;
   private final TimeSource time;
   private final List<DocumentStore<?>> copiedUnchanged;
 
@@ -81,7 +83,9 @@ public final class EventCopier {
       DocumentStores stores,
       DataKinds kinds,
       CopyPlanner planner,
+      EventRescheduler rescheduler,
       TimeSource time) {
+    this.rescheduler = rescheduler;
     this.time = time;
     this.planner = planner;
     this.assigner = assigner;
@@ -300,6 +304,11 @@ public final class EventCopier {
     }
     taxes.copyTaxes(event.workspace(), event.number(), event.workspace(), number);
     eventDetails.copyToDate(event, key, date.starts());
+    rescheduler.recordCopy(
+        original.workspace,
+        key,
+        eventDetails.get(original.workspace, key).record(),
+        original.prices);
     SaleSchedule schedule = original.sale.schedule();
     if (sameSale && !schedule.equals(SaleSchedule.NONE)) {
       steps.send(shard, new ScheduleSale(number, schedule));

@@ -103,6 +103,7 @@ public final class EventsFeature extends ApiFeature {
             context.stores(),
             kinds,
             new CopyPlanner(events, eventDetails, runs),
+            rescheduler,
             context.time());
     addRoutes(
         new EventDetailsEndpoints(

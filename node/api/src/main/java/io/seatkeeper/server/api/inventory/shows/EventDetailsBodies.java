@@ -68,7 +68,7 @@ public final class EventDetailsBodies {
       return withTimes(startsAt, endsAt, doorsAt, zone, saleEndsAt);
     }
 
-    Show withTimes(
+    public Show withTimes(
         @Nullable String starts,
         @Nullable String ends,
         @Nullable String doors,

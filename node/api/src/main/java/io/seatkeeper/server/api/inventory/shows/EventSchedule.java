@@ -72,11 +72,11 @@ public final class EventSchedule {
 
   /** Returns {@link Instant#MAX} if the event has no date. */
   public static Instant endTime(Show show) {
-    if (show.endsAt() != null) {
-      return Instant.parse(show.endsAt());
+    if (show.startsAt() == null) {
+      return Instant.MAX;
     }
-    return show.startsAt() == null
-        ? Instant.MAX
-        : Instant.parse(show.startsAt()).plus(DEFAULT_LENGTH);
+    return show.endsAt() == null
+        ? Instant.parse(show.startsAt()).plus(DEFAULT_LENGTH)
+        : Instant.parse(show.endsAt());
   }
 }

@@ -6,6 +6,7 @@ import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,25 +18,48 @@ public final class EventTimeRules {
 
   private EventTimeRules() {}
 
-  /** Moves the times that a change leaves as they were along with a new start. */
-  public static Show followStart(Show before, Show wanted, Rescheduling options) {
+  /**
+   * Lets the times that a change leaves as they were follow the start. They move with it, are
+   * withdrawn with it, and come back with the next one.
+   *
+   * @param lastDated {@code before}, or what that was until its start was withdrawn
+   */
+  public static Show followStart(Show before, Show lastDated, Show wanted, Rescheduling options) {
     ShowTimeParser was = ShowTimeParser.of(before);
+    ShowTimeParser last = ShowTimeParser.inAnyOrder(lastDated);
     ShowTimeParser now = ShowTimeParser.inAnyOrder(wanted);
     Instant starts = now.starts();
-    if (starts == null || was.starts() == null || starts.equals(was.starts())) {
+    if (last.starts() == null || (starts != null && starts.equals(was.starts()))) {
       return wanted;
     }
-    Show moved = was.inZone(now.zone()).shiftToStart(wanted, starts);
-    boolean movesEnd = !options.keeps("end") && Objects.equals(was.ends(), now.ends());
-    boolean movesDoors = !options.keeps("doors") && Objects.equals(was.doors(), now.doors());
+    Show moved =
+        starts == null
+            ? wanted.withTimes(null, null, null, wanted.timeZone(), null)
+            : last.inZone(now.zone()).shiftToStart(wanted, starts);
+    boolean movesEnd = !options.keeps("end") && follows(ShowTimeParser::ends, was, last, now);
+    boolean movesDoors = !options.keeps("doors") && follows(ShowTimeParser::doors, was, last, now);
     boolean movesSalesEnd =
-        !options.keeps("sales-end") && Objects.equals(was.saleEnds(), now.saleEnds());
+        !options.keeps("sales-end") && follows(ShowTimeParser::saleEnds, was, last, now);
     return wanted.withTimes(
         wanted.startsAt(),
         (movesEnd ? moved : wanted).endsAt(),
         (movesDoors ? moved : wanted).doorsAt(),
         wanted.timeZone(),
         (movesSalesEnd ? moved : wanted).saleEndsAt());
+  }
+
+  private static boolean follows(
+      Function<ShowTimeParser, @Nullable Instant> time,
+      ShowTimeParser was,
+      ShowTimeParser last,
+      ShowTimeParser now) {
+    Instant wanted = time.apply(now);
+    boolean isAsLast = Objects.equals(wanted, time.apply(last));
+    if (time.apply(was) == null) {
+      // A client may leave a withdrawn time out, or send it again from its own records.
+      return wanted == null || isAsLast;
+    }
+    return isAsLast && !Objects.equals(was.starts(), now.starts());
   }
 
   /**

@@ -202,9 +202,14 @@ public final class PaymentMethods {
 
   /** Returns null if the order cannot be paid by this method. */
   public @Nullable Instant paymentDeadline(EventMetadata metadata, Way way, Instant ordered) {
+    return paymentDeadline(metadata, way, ordered, eventTimes(metadata).starts());
+  }
+
+  /** Returns the deadline for a given start, or null if the order could not be paid this way. */
+  public @Nullable Instant paymentDeadline(
+      EventMetadata metadata, Way way, Instant ordered, @Nullable Instant starts) {
     Ways ways = settingsOf(metadata);
     ShowTimeParser parser = eventTimes(metadata);
-    Instant starts = parser.starts();
     Instant until = null;
     if (way == Way.TRANSFER && ways.transfer() != null) {
       until = paymentDeadline(ways.transfer(), parser.zone(), ordered);

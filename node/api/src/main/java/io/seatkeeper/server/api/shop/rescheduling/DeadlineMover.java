@@ -11,11 +11,17 @@ import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
+import io.seatkeeper.server.api.shop.rescheduling.Baseline.Extension;
 import io.seatkeeper.server.payment.OfflinePayment;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Moves the payment deadlines of reservations after their event's start. Safe to repeat. */
@@ -30,11 +36,26 @@ record DeadlineMover(
   /** An earlier deadline leaves buyers this long to pay, unless the event starts sooner. */
   private static final Duration NOTICE = Duration.ofDays(1);
 
-  void apply(EventMetadata event, Instant from, Instant to) throws InterruptedException {
-    // A start in the past is a typing error or history. Neither may end reservations.
-    if (!to.isAfter(time.instant())) {
-      return;
-    }
+  /** This keeps the follow-up's document small. Further extensions are not given back. */
+  private static final int MAX_EXTENSIONS = 500;
+
+  record Move(String order, long dueMillis, long movedMillis) {}
+
+  /**
+   * @param extensions must be stored before the moves are applied, which overwrite them
+   */
+  record Plan(List<Move> moves, List<Extension> extensions) {}
+
+  /**
+   * @param baseline has at least one start that the deadlines follow
+   * @param to a start in the future
+   */
+  Plan plan(EventMetadata event, Baseline baseline, Instant to) {
+    List<Instant> starts = baseline.deadlineStarts().stream().map(Instant::parse).toList();
+    Map<String, Extension> known =
+        baseline.extensions().stream().collect(Collectors.toMap(Extension::order, each -> each));
+    List<Move> moves = new ArrayList<>();
+    List<Extension> extensions = new ArrayList<>();
     for (OrderView order : event.shard().read(view -> view.orders(event.number()))) {
       OfflinePayment payment = order.awaitsPayment() ? OfflinePayment.deferredOf(order) : null;
       if (payment == null
@@ -42,59 +63,126 @@ record DeadlineMover(
           || laterSales.isOnHold(order)) {
         continue;
       }
-      Instant due = Instant.ofEpochMilli(payment.deadlineMillis(order));
-      Instant moved = due;
-      if (to.isAfter(from)) {
-        moved = Collections.max(List.of(moved, postponed(event, order, payment)));
+      Reservation reservation = new Reservation(event, order, payment);
+      Extension granted = known.get(order.reference());
+      Instant due = reservation.due();
+      Instant moved = follow(reservation, starts, to);
+      if (granted != null) {
+        moved = Collections.max(List.of(moved, extended(reservation, granted, to)));
       }
-      // After a start in the past, the deadline still refers to an unknown start before that.
-      if (to.isBefore(from) || !from.isAfter(time.instant())) {
-        moved = Collections.min(List.of(moved, advanced(event, payment, to)));
-      }
-      long movedMillis = moved.toEpochMilli();
       if (!moved.equals(due)) {
-        // Each rejection means that the order has changed, or that the cluster cannot do this yet.
-        OrderOperations.tryRun(
-            () ->
-                operations.moveDeadline(
-                    orders.find(event, order.reference()), due.toEpochMilli(), movedMillis),
-            Rejection.ORDER_ENDED,
-            Rejection.ORDER_STEP_NOT_POSSIBLE,
-            Rejection.MALFORMED_COMMAND,
-            Rejection.BEHAVIOUR_TOO_OLD);
+        moves.add(new Move(order.reference(), due.toEpochMilli(), moved.toEpochMilli()));
       }
+      if ((granted == null || granted.untilMillis() < due.toEpochMilli())
+          && isExtended(reservation, starts)) {
+        granted =
+            new Extension(order.reference(), starts.getFirst().toString(), due.toEpochMilli());
+      }
+      if (granted != null && extensions.size() < MAX_EXTENSIONS) {
+        extensions.add(granted);
+      }
+    }
+    return new Plan(moves, extensions);
+  }
+
+  void apply(EventMetadata event, List<Move> moves) throws InterruptedException {
+    for (Move move : moves) {
+      // Each rejection means that the order has changed, or that the cluster cannot do this yet.
+      OrderOperations.tryRun(
+          () ->
+              operations.moveDeadline(
+                  orders.find(event, move.order()), move.dueMillis(), move.movedMillis()),
+          Rejection.ORDER_ENDED,
+          Rejection.ORDER_STEP_NOT_POSSIBLE,
+          Rejection.MALFORMED_COMMAND,
+          Rejection.BEHAVIOUR_TOO_OLD);
     }
   }
 
-  private Instant advanced(EventMetadata event, OfflinePayment payment, Instant starts) {
+  private record Reservation(EventMetadata event, OrderView order, OfflinePayment payment) {
+    Instant due() {
+      return Instant.ofEpochMilli(payment.deadlineMillis(order));
+    }
+  }
+
+  /** A deadline is shortened only if the start that it follows is later than the new one. */
+  private Instant follow(Reservation reservation, List<Instant> starts, Instant to) {
+    Instant due = reservation.due();
+    Instant moved = due;
+    if (starts.stream().anyMatch(to::isAfter)) {
+      moved = Collections.max(List.of(moved, offered(reservation, to)));
+    }
+    // Unfinished work has left its mark on the deadlines that it has reached.
+    Instant followed =
+        starts.stream()
+            .filter(start -> offered(reservation, start).equals(due))
+            .reduce(starts.getFirst(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+    return to.isBefore(followed)
+        ? Collections.min(List.of(moved, advanced(reservation, to)))
+        : moved;
+  }
+
+  /** Whether the deadline is later than any that the order can have been given without staff. */
+  private boolean isExtended(Reservation reservation, List<Instant> starts) {
+    Instant due = reservation.due();
+    return due.toEpochMilli() > reservation.payment().originalDeadlineMillis()
+        && due.isAfter(offered(reservation, starts.getFirst()))
+        && starts.stream().noneMatch(start -> offered(reservation, start).equals(due));
+  }
+
+  /** What a direct move to a start would have left of an extension. */
+  private Instant extended(Reservation reservation, Extension granted, Instant to) {
+    List<Instant> limits = new ArrayList<>(otherStarts(reservation));
+    limits.add(Instant.ofEpochMilli(granted.untilMillis()));
+    if (to.isBefore(Instant.parse(granted.start()))) {
+      limits.add(advanced(reservation, to));
+    }
+    return Collections.min(limits);
+  }
+
+  private Instant advanced(Reservation reservation, Instant starts) {
     Instant soonest = Collections.min(List.of(time.instant().plus(NOTICE), starts));
-    return Collections.max(
-        List.of(soonest, methods.latestDeadline(event, payment.method(), starts)));
+    return Collections.max(List.of(soonest, latestDeadline(reservation, starts)));
   }
 
   /** The deadline that the order would have been given, but none after another of its events. */
-  private Instant postponed(EventMetadata event, OrderView order, OfflinePayment payment) {
+  private Instant offered(Reservation reservation, Instant starts) {
     Instant offered =
         methods.paymentDeadline(
-            event, payment.method(), Instant.ofEpochMilli(order.openedWallMillis()));
+            reservation.event(),
+            reservation.payment().method(),
+            Instant.ofEpochMilli(reservation.order().openedWallMillis()),
+            starts);
     if (offered == null) {
       return Instant.MIN;
     }
+    Stream<Instant> limits =
+        Stream.concat(Stream.of(starts), otherStarts(reservation).stream())
+            .map(start -> latestDeadline(reservation, start));
+    return Collections.min(Stream.concat(Stream.of(offered), limits).toList());
+  }
+
+  private Instant latestDeadline(Reservation reservation, Instant starts) {
+    return methods.latestDeadline(reservation.event(), reservation.payment().method(), starts);
+  }
+
+  /** The starts of the order's other events. */
+  private List<Instant> otherStarts(Reservation reservation) {
+    EventMetadata event = reservation.event();
     List<String> keys =
         event
             .shard()
             .read(
                 view ->
-                    order.lines().stream()
+                    reservation.order().lines().stream()
+                        .filter(line -> line.event() != event.number())
                         .flatMap(line -> Stream.ofNullable(view.event(line.event())))
                         .map(EventView::key)
                         .distinct()
                         .toList());
-    Stream<Instant> limits =
-        keys.stream()
-            .map(key -> ShowTimeParser.of(eventDetails.get(event.workspace(), key).record()))
-            .flatMap(times -> Stream.ofNullable(times.starts()))
-            .map(starts -> methods.latestDeadline(event, payment.method(), starts));
-    return Collections.min(Stream.concat(Stream.of(offered), limits).toList());
+    return keys.stream()
+        .map(key -> ShowTimeParser.of(eventDetails.get(event.workspace(), key).record()))
+        .flatMap(times -> Stream.ofNullable(times.starts()))
+        .toList();
   }
 }

@@ -1,7 +1,9 @@
 package io.seatkeeper.server.api.shop.rescheduling;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.UpdateResult;
@@ -12,31 +14,43 @@ import io.seatkeeper.server.api.inventory.shows.EventTimeRules;
 import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.rescheduling.Baseline.TierOrigin;
+import io.seatkeeper.server.api.shop.rescheduling.Baseline.WithdrawnTimes;
+import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.TierMove;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one way to change an event's details (ADR 0083). It validates the times, moves the tiers, and
  * leaves deadlines and emails to the {@link FollowUpTask}. Not for event loops.
  */
 public final class EventRescheduler {
+  /** This bounds the document if changes keep coming before their follow-up has finished. */
+  private static final int MAX_DEADLINE_STARTS = 20;
+
   private final DocumentStore<Show> details;
   private final DocumentStore<PendingFollowUp> followUps;
   private final RunSchedule runs;
   private final TierMover tiers;
+  private final TimeSource time;
 
   EventRescheduler(
       DocumentStore<Show> details,
       DocumentStore<PendingFollowUp> followUps,
       RunSchedule runs,
-      TierMover tiers) {
+      TierMover tiers,
+      TimeSource time) {
     this.details = details;
     this.followUps = followUps;
     this.runs = runs;
     this.tiers = tiers;
+    this.time = time;
   }
 
   /**
@@ -53,8 +67,9 @@ public final class EventRescheduler {
             event.workspace(),
             event.key(),
             before -> {
-              Show after = validate(event, before, edit.apply(before), options);
-              recordFollowUp(event, before, after, options);
+              Show wanted = edit.apply(before);
+              Show after = validate(event, before, wanted, options);
+              recordFollowUp(new Change(event, before, wanted, after, options));
               return after;
             });
     moveTiers(event);
@@ -63,7 +78,8 @@ public final class EventRescheduler {
 
   /** Returns the details that a change would store. */
   public Show validate(EventMetadata event, Show before, Show wanted, Rescheduling options) {
-    Show after = EventTimeRules.followStart(before, wanted, options);
+    Baseline baseline = followUps.get(event.workspace(), event.key()).record().baselineFor(before);
+    Show after = EventTimeRules.followStart(before, baseline.lastDated(before), wanted, options);
     EventTimeRules.requireConsistent(
         before, after, event.read((_, seen) -> seen.sale().withEnded(false).opensAtWallMillis()));
     Instant starts = ShowTimeParser.of(after).starts();
@@ -83,51 +99,136 @@ public final class EventRescheduler {
     return after;
   }
 
-  /** Adds to the work that an earlier change has left. */
-  private void recordFollowUp(EventMetadata event, Show before, Show after, Rescheduling options)
+  /** Lets the tiers of a new date in the past follow its start when that is corrected. */
+  public void recordCopy(String workspace, String key, Show show, Prices prices)
       throws InterruptedException {
-    List<String> oldFacts = PendingFollowUp.factsOf(before);
-    List<String> facts = PendingFollowUp.factsOf(after);
-    if (facts.equals(oldFacts)) {
+    Instant starts = ShowTimeParser.of(show).starts();
+    if (starts == null || futureStart(show) != null) {
       return;
     }
-    PendingFollowUp stored = followUps.get(event.workspace(), event.key()).record();
-    PendingFollowUp earlier = stored.appliesTo(before) ? stored : PendingFollowUp.NONE;
-    String lastStart = before.startsAt() == null ? stored.lastStart() : before.startsAt();
-    Instant from = lastStart == null ? null : Instant.parse(lastStart);
-    ShowTimeParser now = ShowTimeParser.of(after);
-    Instant to = now.starts();
-    TierMover.Plan tierPlan = new TierMover.Plan(List.of(), stored.tierOrigins());
-    String deadlinesFrom = earlier.deadlinesFrom();
-    if (from != null && to != null && !from.equals(to)) {
-      if (!options.keeps("tiers")) {
-        tierPlan = tiers.plan(event, from, to, now.zone(), stored.tierOrigins());
-      }
-      if (!options.keeps("payment-deadlines")) {
-        // Unfinished work may have moved some deadlines already, in either direction.
-        deadlinesFrom = deadlinesFrom == null ? lastStart : PendingFollowUp.UNKNOWN_START;
-      }
+    List<TierOrigin> origins = TierMover.originsOfPastCopy(prices, starts);
+    if (!origins.isEmpty() && followUps.get(workspace, key).revision() == 0) {
+      Baseline baseline = new Baseline(null, origins, List.of(), List.of());
+      followUps.store(
+          workspace, key, PaperCommand.ANY_REVISION, PendingFollowUp.keeping(show, baseline));
     }
+  }
+
+  /** Tiers and deadlines follow no other start: one in the past is a typing error or history. */
+  @Nullable Instant futureStart(Show show) {
+    Instant starts = ShowTimeParser.of(show).starts();
+    return starts != null && starts.isAfter(time.instant()) ? starts : null;
+  }
+
+  /**
+   * @param wanted the details as they were requested
+   * @param after the details as they will be stored
+   */
+  private record Change(
+      EventMetadata event, Show before, Show wanted, Show after, Rescheduling options) {}
+
+  private void recordFollowUp(Change change) throws InterruptedException {
+    if (PendingFollowUp.factsOf(change.after()).equals(PendingFollowUp.factsOf(change.before()))) {
+      return;
+    }
+    EventMetadata event = change.event();
+    // The work of an attempt that failed must not count for a change that declines it.
+    if (followUps.get(event.workspace(), event.key()).revision() != 0
+        || !isEmpty(followUp(change, PendingFollowUp.NONE), change.after())) {
+      var _ = followUps.update(event.workspace(), event.key(), stored -> followUp(change, stored));
+    }
+  }
+
+  private static boolean isEmpty(PendingFollowUp followUp, Show show) {
+    return followUp.tiers().isEmpty()
+        && !followUp.notifiesBuyers()
+        && followUp.baselineFor(show).equals(Baseline.NONE);
+  }
+
+  /** Adds to the work that an earlier change has left. */
+  private PendingFollowUp followUp(Change change, PendingFollowUp stored) {
+    Show before = change.before();
+    Baseline previous = stored.baselineFor(before);
+    Baseline next = previous;
+    List<TierMove> moves = List.of();
+    if (!Objects.equals(
+        ShowTimeParser.of(before).starts(), ShowTimeParser.of(change.after()).starts())) {
+      TierMover.Plan plan = planTiers(change, previous);
+      Baseline deadlines = planDeadlines(change, previous);
+      moves = plan.moves();
+      next =
+          new Baseline(
+              withdrawnBy(change),
+              plan.origins(),
+              deadlines.deadlineStarts(),
+              deadlines.extensions());
+    }
+    List<String> facts = PendingFollowUp.factsOf(change.after());
+    boolean isEmailPending = stored.appliesTo(before) && stored.notifiesBuyers();
+    List<String> known = isEmailPending ? stored.knownFacts() : PendingFollowUp.factsOf(before);
+    boolean notifies = (isEmailPending || isAnnounced(change, previous)) && !facts.equals(known);
+    return new PendingFollowUp(
+        facts, moves, null, notifies, null, notifies ? known : null, next, previous);
+  }
+
+  private TierMover.Plan planTiers(Change change, Baseline previous) {
+    Instant to = futureStart(change.after());
+    if (to != null && change.options().keeps("tiers")) {
+      // The tiers now belong to the new start as they are.
+      return new TierMover.Plan(List.of(), List.of());
+    }
+    return tiers.plan(
+        change.event(),
+        futureStart(previous.lastDated(change.before())),
+        to,
+        ShowTimeParser.of(change.after()).zone(),
+        previous.tiers());
+  }
+
+  private Baseline planDeadlines(Change change, Baseline previous) {
+    List<String> starts = new ArrayList<>(previous.deadlineStarts());
+    boolean isUnfinished = !starts.isEmpty() && futureStart(change.before()) != null;
+    if (!isUnfinished
+        && futureStart(change.after()) != null
+        && change.options().keeps("payment-deadlines")) {
+      // The deadlines now belong to the new start as they are.
+      return previous.withDeadlines(List.of(), List.of());
+    }
+    String from = change.before().startsAt();
+    if (from != null && (starts.isEmpty() || isUnfinished) && !starts.contains(from)) {
+      starts.add(from);
+    }
+    if (starts.size() > MAX_DEADLINE_STARTS) {
+      starts.remove(1);
+    }
+    return previous.withDeadlines(starts, previous.extensions());
+  }
+
+  /** A time that the request itself removes does not come back with the next start. */
+  private static @Nullable WithdrawnTimes withdrawnBy(Change change) {
+    String starts = change.before().startsAt();
+    Show wanted = change.wanted();
+    Show after = change.after();
+    return starts == null || after.startsAt() != null
+        ? null
+        : new WithdrawnTimes(
+            starts,
+            after.endsAt() == null ? wanted.endsAt() : null,
+            after.doorsAt() == null ? wanted.doorsAt() : null,
+            after.saleEndsAt() == null ? wanted.saleEndsAt() : null);
+  }
+
+  private static boolean isAnnounced(Change change, Baseline previous) {
+    Boolean requested = change.options().notifyBuyers();
     // An event's first start is part of setting it up, so it is announced only on request.
     boolean announcesStart =
-        before.startsAt() == null
-            && to != null
-            && (from != null || Boolean.TRUE.equals(options.notifyBuyers()));
-    boolean notifies =
-        (announcesStart || PendingFollowUp.contradicts(oldFacts, facts))
-            && !Boolean.FALSE.equals(options.notifyBuyers());
-    PendingFollowUp next =
-        new PendingFollowUp(
-            facts,
-            tierPlan.moves(),
-            deadlinesFrom,
-            earlier.notifiesBuyers() || notifies,
-            lastStart,
-            tierPlan.advanced().isEmpty() ? null : tierPlan.advanced());
-    // The work of an attempt that failed must not count for a change that declines it.
-    if (next.hasWork() || next.awaitsStart() || !stored.equals(PendingFollowUp.NONE)) {
-      followUps.store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, next);
-    }
+        change.before().startsAt() == null
+            && change.after().startsAt() != null
+            && (previous.withdrawn() != null || Boolean.TRUE.equals(requested));
+    boolean contradicts =
+        PendingFollowUp.contradicts(
+            PendingFollowUp.factsOf(change.before()), PendingFollowUp.factsOf(change.after()));
+    return (announcesStart || contradicts) && !Boolean.FALSE.equals(requested);
   }
 
   /** Moves the tiers that a stored change has left. */

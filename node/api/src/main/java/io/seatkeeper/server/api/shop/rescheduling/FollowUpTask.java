@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.rescheduling;
 
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -8,11 +9,12 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventSchedule;
-import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 /** Completes each {@link PendingFollowUp}. Runs on the leader of the personal data log. */
 record FollowUpTask(
@@ -45,32 +47,59 @@ record FollowUpTask(
       // That changes the document, which causes another visit.
       rescheduler.moveTiers(visit.findIn(events));
     } else {
-      if (applies && cancellations.find(visit.workspace(), visit.key()) == null) {
-        complete(visit.findIn(events), stored.record(), show);
-      }
-      long neededUntil = stored.record().neededUntilMillis();
-      if (!applies || neededUntil <= time.millis()) {
-        followUps.delete(visit.workspace(), visit.key(), stored.revision());
-      } else if (stored.record().hasWork()) {
-        followUps.store(
-            visit.workspace(), visit.key(), stored.revision(), stored.record().withoutWork());
-      } else if (!stored.record().awaitsStart()) {
-        visit.repeatAt(neededUntil);
-      }
+      // A request that changes the document meanwhile takes over its work, and causes another
+      // visit.
+      OrderOperations.tryRun(
+          () -> {
+            finish(visit, stored, show);
+            return true;
+          },
+          Rejection.PAPER_CHANGED);
     }
   }
 
-  private void complete(EventMetadata event, PendingFollowUp pending, Versioned<Show> show)
+  /** Does the remaining work, and keeps the baseline for as long as a change may need it. */
+  private void finish(EventVisit visit, Versioned<PendingFollowUp> stored, Versioned<Show> show)
       throws InterruptedException {
-    Instant starts = ShowTimeParser.of(show.record()).starts();
-    String from = pending.deadlinesFrom();
-    if (from != null && starts != null && !starts.equals(Instant.parse(from))) {
-      deadlines.apply(event, Instant.parse(from), starts);
+    PendingFollowUp pending = stored.record();
+    Baseline baseline = pending.baselineFor(show.record());
+    long revision = stored.revision();
+    if (pending.appliesTo(show.record())
+        && cancellations.find(visit.workspace(), visit.key()) == null) {
+      EventMetadata event = visit.findIn(events);
+      // Deadlines wait for a start in the future, because no other may end reservations.
+      Instant starts = rescheduler.futureStart(show.record());
+      DeadlineMover.Plan plan =
+          starts == null || baseline.deadlineStarts().isEmpty()
+              ? null
+              : deadlines.plan(event, baseline, starts);
+      if (plan != null) {
+        baseline = baseline.withDeadlines(baseline.deadlineStarts(), plan.extensions());
+      }
+      PendingFollowUp begun = pending.begun(baseline);
+      if (!begun.equals(pending)) {
+        revision =
+            DocumentStore.revisionOf(
+                followUps.store(visit.workspace(), visit.key(), revision, begun));
+      }
+      if (plan != null) {
+        deadlines.apply(event, plan.moves());
+        baseline = baseline.withDeadlines(List.of(), plan.extensions());
+      }
+      if (pending.notifiesBuyers()
+          && notifications.isMailEnabled()
+          && EventSchedule.endTime(show.record()).isAfter(time.instant())) {
+        notifications.announceChange(event, details.editionOf(show));
+      }
     }
-    if (pending.notifiesBuyers()
-        && notifications.isMailEnabled()
-        && EventSchedule.endTime(show.record()).isAfter(time.instant())) {
-      notifications.announceChange(event, details.editionOf(show));
+    PendingFollowUp done = PendingFollowUp.keeping(show.record(), baseline);
+    long neededUntil = baseline.neededUntilMillis();
+    if (neededUntil <= time.millis()) {
+      followUps.delete(visit.workspace(), visit.key(), revision);
+    } else if (!done.equals(pending)) {
+      followUps.store(visit.workspace(), visit.key(), revision, done);
+    } else if (neededUntil != Long.MAX_VALUE) {
+      visit.repeatAt(neededUntil);
     }
   }
 }

@@ -4,6 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Place;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.api.shop.rescheduling.Baseline.WithdrawnTimes;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -13,7 +14,6 @@ import io.seatkeeper.server.lifecycle.DocumentOwner.OnDeletion;
 import io.seatkeeper.server.lifecycle.DocumentOwner.OnNewDate;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -25,9 +25,11 @@ import org.jspecify.annotations.Nullable;
  * and counts only once they have its facts, so a crash neither loses nor invents any work.
  *
  * @param facts see {@link #factsOf}
- * @param deadlinesFrom the start that payment deadlines still refer to; null if they stay
- * @param lastStart the start before the change. It is kept for as long as the event has none.
- * @param advancedTiers kept until their original times have passed; null for none
+ * @param deadlinesFrom only in documents without a baseline: the start that deadlines still follow
+ * @param lastStart only in documents without a baseline: the start before the change
+ * @param knownFacts the facts that buyers know; null once the emails may have begun
+ * @param baseline counts if the details have the facts
+ * @param previousBaseline counts if they do not, because the change has failed
  */
 @Json
 public record PendingFollowUp(
@@ -36,13 +38,12 @@ public record PendingFollowUp(
     @Nullable String deadlinesFrom,
     boolean notifiesBuyers,
     @Nullable String lastStart,
-    @Nullable List<AdvancedTier> advancedTiers) {
+    @Nullable List<String> knownFacts,
+    @Nullable Baseline baseline,
+    @Nullable Baseline previousBaseline) {
 
   static final PendingFollowUp NONE =
-      new PendingFollowUp(List.of(), List.of(), null, false, null, null);
-
-  /** After a start in the past, {@link DeadlineMover} moves deadlines in both directions. */
-  static final String UNKNOWN_START = Instant.EPOCH.toString();
+      new PendingFollowUp(List.of(), List.of(), null, false, null, null, null, null);
 
   public static final DocumentKind<PendingFollowUp> KIND =
       new DocumentKind<>(
@@ -60,29 +61,9 @@ public record PendingFollowUp(
   @Json
   public record TierMove(String ticketType, long from, long until, long newFrom, long newUntil) {}
 
-  /**
-   * A tier that an earlier start has brought forward. The next change of the start moves its
-   * original times, so that correcting a mistake also revives a tier that the mistake has ended.
-   *
-   * @param start the start to which the move's old times belong
-   */
-  @Json
-  public record AdvancedTier(String start, TierMove move) {
-    /** When all of the original times have passed, so that there is nothing left to give back. */
-    long expiresAtMillis() {
-      return Math.max(move.from(), move.until());
-    }
-  }
-
-  List<AdvancedTier> tierOrigins() {
-    return advancedTiers == null ? List.of() : advancedTiers;
-  }
-
-  /** Until when the next change needs this document, even if it has no work. */
-  long neededUntilMillis() {
-    return awaitsStart()
-        ? Long.MAX_VALUE
-        : tierOrigins().stream().mapToLong(AdvancedTier::expiresAtMillis).max().orElse(0);
+  /** A document that has no work, and only keeps a baseline for the next change. */
+  static PendingFollowUp keeping(Show show, Baseline baseline) {
+    return new PendingFollowUp(factsOf(show), List.of(), null, false, null, null, baseline, null);
   }
 
   /** What buyers must know: the start, the door time and the venue. Missing ones are empty. */
@@ -105,21 +86,39 @@ public record PendingFollowUp(
     return facts.equals(factsOf(show));
   }
 
-  boolean hasWork() {
-    return !tiers.isEmpty() || deadlinesFrom != null || notifiesBuyers;
+  /** Returns the baseline that belongs to an event's stored details. */
+  Baseline baselineFor(Show show) {
+    Baseline stored = appliesTo(show) ? baseline : previousBaseline;
+    if (stored != null) {
+      return stored;
+    }
+    // A document without a baseline has left the other times of a withdrawn start in the details.
+    String withdrawn = show.startsAt() == null ? lastStart : null;
+    String followed = appliesTo(show) && deadlinesFrom != null ? deadlinesFrom : withdrawn;
+    return new Baseline(
+        withdrawn == null
+            ? null
+            : new WithdrawnTimes(withdrawn, show.endsAt(), show.doorsAt(), show.saleEndsAt()),
+        List.of(),
+        Stream.ofNullable(followed).toList(),
+        List.of());
   }
 
   PendingFollowUp withoutTiers() {
     return new PendingFollowUp(
-        facts, List.of(), deadlinesFrom, notifiesBuyers, lastStart, advancedTiers);
+        facts,
+        List.of(),
+        deadlinesFrom,
+        notifiesBuyers,
+        lastStart,
+        knownFacts,
+        baseline,
+        previousBaseline);
   }
 
-  /** Whether the event was postponed to a date that has yet to be announced. */
-  boolean awaitsStart() {
-    return lastStart != null && facts.getFirst().isEmpty();
-  }
-
-  PendingFollowUp withoutWork() {
-    return new PendingFollowUp(facts, List.of(), null, false, lastStart, advancedTiers);
+  /** From now on buyers may have been emailed, so undoing the change must email them too. */
+  PendingFollowUp begun(Baseline current) {
+    return new PendingFollowUp(
+        facts, tiers, null, notifiesBuyers, null, null, current, previousBaseline);
   }
 }

@@ -32,7 +32,8 @@ public final class ReschedulingFeature extends ApiFeature {
             eventDetails.documents(),
             followUps,
             runs,
-            new TierMover(context.dispatcher(), context.time()));
+            new TierMover(context.dispatcher(), context.time()),
+            context.time());
     FollowUpTask task =
         new FollowUpTask(
             context.events(),

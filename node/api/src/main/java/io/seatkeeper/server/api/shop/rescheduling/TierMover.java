@@ -9,66 +9,100 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
-import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.AdvancedTier;
+import io.seatkeeper.server.api.shop.rescheduling.Baseline.TierOrigin;
 import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.TierMove;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Moves the dates of an event's price tiers along with its start. */
 record TierMover(CommandDispatcher dispatcher, TimeSource time) {
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
 
   /**
-   * @param advanced what the next plan needs to know
+   * @param origins what the next plan needs to know
    */
-  record Plan(List<TierMove> moves, List<AdvancedTier> advanced) {}
+  record Plan(List<TierMove> moves, List<TierOrigin> origins) {}
 
   /**
-   * A time that has passed stays, or a postponement would bring an early bird back. One that has
-   * only passed because the event was advanced still moves.
+   * Computes each tier from its origin, which is the latest start that it has followed since staff
+   * set it. A time that has passed there stays, or a postponement would bring an early bird back.
+   *
+   * @param oldStart null unless it is in the future, as any other says nothing about the tiers
+   * @param starts null unless it is in the future
    */
   Plan plan(
       EventMetadata event,
-      Instant oldStart,
-      Instant starts,
+      @Nullable Instant oldStart,
+      @Nullable Instant starts,
       ZoneId zone,
-      List<AdvancedTier> advancedBefore) {
-    long now = time.millis();
-    // A start in the past is a typing error or history, and says nothing about the tiers.
-    if (Math.min(oldStart.toEpochMilli(), starts.toEpochMilli()) <= now) {
-      return new Plan(List.of(), advancedBefore);
-    }
+      List<TierOrigin> known) {
     List<TierMove> moves = new ArrayList<>();
-    List<AdvancedTier> advanced = new ArrayList<>();
-    for (TicketType type : latestPrices(event).ticketTypes()) {
-      long from = type.tier().fromWallMillis();
-      long until = type.tier().untilWallMillis();
-      Optional<AdvancedTier> origin =
-          advancedBefore.reversed().stream()
+    List<TierOrigin> origins = new ArrayList<>();
+    for (TicketType type : timedTypes(latestPrices(event))) {
+      TierOrigin origin =
+          known.stream()
               .filter(each -> hasLedTo(each.move(), type))
-              .findFirst();
-      // The origin stays, because this change may fail before it has moved the tier.
-      origin.ifPresent(advanced::add);
-      Instant start = origin.map(each -> Instant.parse(each.start())).orElse(oldStart);
-      long firstFrom = origin.map(each -> each.move().from()).orElse(from);
-      long firstUntil = origin.map(each -> each.move().until()).orElse(until);
-      ShowTimeParser first = new ShowTimeParser(start, null, null, null, zone);
-      long newFrom = firstFrom > now ? Math.max(0, first.shiftMillis(firstFrom, starts)) : from;
-      long newUntil =
-          firstUntil > now ? Math.max(newFrom + 1, first.shiftMillis(firstUntil, starts)) : until;
-      if (newFrom != from || newUntil != until) {
-        moves.add(new TierMove(type.key(), from, until, newFrom, newUntil));
-        if (starts.isBefore(start)) {
-          TierMove whole = new TierMove(type.key(), firstFrom, firstUntil, newFrom, newUntil);
-          advanced.add(new AdvancedTier(start.toString(), whole));
-        }
+              .findFirst()
+              .orElse(oldStart == null ? null : originOf(type, oldStart, false));
+      if (origin == null) {
+        continue;
+      }
+      if (starts == null) {
+        origins.add(origin);
+        continue;
+      }
+      TierMove whole = follow(origin, starts, zone);
+      if (!hasLedTo(whole, type)) {
+        Tier tier = type.tier();
+        moves.add(
+            new TierMove(
+                type.key(),
+                tier.fromWallMillis(),
+                tier.untilWallMillis(),
+                whole.newFrom(),
+                whole.newUntil()));
+      }
+      if (starts.isBefore(Instant.parse(origin.start()))) {
+        origins.add(new TierOrigin(origin.start(), whole, false));
       }
     }
-    return new Plan(moves, advanced);
+    return new Plan(moves, origins);
+  }
+
+  /** The origins of tiers that were copied to a start in the past. */
+  static List<TierOrigin> originsOfPastCopy(Prices prices, Instant starts) {
+    return timedTypes(prices).stream().map(type -> originOf(type, starts, true)).toList();
+  }
+
+  private static List<TicketType> timedTypes(Prices prices) {
+    return prices.ticketTypes().stream()
+        .filter(type -> type.tier().fromWallMillis() != 0 || type.tier().untilWallMillis() != 0)
+        .toList();
+  }
+
+  private static TierOrigin originOf(TicketType type, Instant start, boolean bornPast) {
+    long from = type.tier().fromWallMillis();
+    long until = type.tier().untilWallMillis();
+    return new TierOrigin(
+        start.toString(), new TierMove(type.key(), from, until, from, until), bornPast);
+  }
+
+  private TierMove follow(TierOrigin origin, Instant starts, ZoneId zone) {
+    TierMove last = origin.move();
+    long passed = origin.bornPast() ? 0 : time.millis();
+    ShowTimeParser first =
+        new ShowTimeParser(Instant.parse(origin.start()), null, null, null, zone);
+    long from =
+        last.from() > passed ? Math.max(0, first.shiftMillis(last.from(), starts)) : last.newFrom();
+    long until =
+        last.until() > passed
+            ? Math.max(from + 1, first.shiftMillis(last.until(), starts))
+            : last.newUntil();
+    return new TierMove(last.ticketType(), last.from(), last.until(), from, until);
   }
 
   /** Times that the organiser has edited since a move are no longer its result. */

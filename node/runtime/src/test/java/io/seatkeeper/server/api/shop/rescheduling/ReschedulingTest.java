@@ -1,8 +1,13 @@
 package io.seatkeeper.server.api.shop.rescheduling;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.core.command.Command.PaperCommand;
+import io.seatkeeper.core.command.Command.StorePaper;
+import io.seatkeeper.core.command.Request;
 import io.seatkeeper.server.http.TestArchives;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
@@ -17,6 +22,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -69,15 +75,24 @@ class ReschedulingTest {
     server.advanceUntil(what, Duration.ofSeconds(1), condition);
   }
 
-  private static void awaitFollowUp(TestShop shop) {
+  private static boolean hasFollowUp(TestShop shop, String containing) {
     String name = PendingFollowUp.KIND.prefix() + shop.event();
-    await(
-        "nothing is left to do",
-        () ->
-            server
-                .shard()
-                .read(
-                    view -> view.document(view.workspaces().getFirst().workspace(), name) == null));
+    return server
+        .shard()
+        .read(
+            view ->
+                Stream.ofNullable(view.document(view.workspaces().getFirst().workspace(), name))
+                    .anyMatch(
+                        each -> new String(each.bytes().toArray(), UTF_8).contains(containing)));
+  }
+
+  private static void awaitFollowUp(TestShop shop) {
+    await("nothing is left to do", () -> !hasFollowUp(shop, ""));
+  }
+
+  /** For a change after which the baseline is kept. */
+  private static void awaitWork(TestShop shop) {
+    await("only the baseline is left", () -> !hasFollowUp(shop, "\"previousBaseline\":{"));
   }
 
   private static void awaitSale(TestShop shop, String state) {
@@ -288,6 +303,10 @@ class ReschedulingTest {
   private static Opened reserve(TestShop shop, int startsInDays) {
     describe(shop, startsAt(inDays(startsInDays)));
     succeeded(put(shop, "/payment-ways", "'counter':{'hoursBefore':2}"));
+    return reserve(shop);
+  }
+
+  private static Opened reserve(TestShop shop) {
     Opened order = shop.order("Stalls-A-1");
     String choice =
         JsonObject.of(
@@ -316,7 +335,7 @@ class ReschedulingTest {
     Opened order = reserve(shop, 30);
 
     describe(shop, startsAt(inDays(days)), "'rescheduling':{'keep':['" + kept + "']}");
-    awaitFollowUp(shop);
+    awaitWork(shop);
 
     assertThat(deadline(shop, order)).isEqualTo(inDays(expectedDays).minus(Duration.ofHours(2)));
   }
@@ -357,7 +376,7 @@ class ReschedulingTest {
     TestShop shop = TestShop.open(server, "due-last-year");
     Opened order = reserve(shop, 30);
     describe(shop, startsAt(inDays(-355)));
-    awaitFollowUp(shop);
+    awaitWork(shop);
 
     describe(shop, startsAt(inDays(10)));
     awaitFollowUp(shop);
@@ -384,6 +403,221 @@ class ReschedulingTest {
     assertThat(deadline(shop, order)).isEqualTo(inDays(60).minus(Duration.ofHours(2)));
     await("the buyer is told again", () -> updatesTo("undated@example.org").size() == 2);
     assertThat(updatesTo("undated@example.org").getLast()).contains("July");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void shouldMoveTheTimesOfAWithdrawnStartToTheNextOne(boolean sendsOldTimes) {
+    TestShop shop = TestShop.open(server, "withdrawn-" + sendsOldTimes);
+    String times = sendsOldTimes ? TIMES : "'timeZone':'Europe/Zurich'";
+    describe(shop, MARCH, TIMES);
+    describe(shop, TIMES);
+    awaitWork(shop);
+    describe(shop, times, "'place':{'name':'New Hall'}");
+
+    assertThat(describe(shop, JULY, times).getMap())
+        .containsEntry("doorsAt", "2099-07-05T17:00:00Z")
+        .containsEntry("endsAt", "2099-07-05T21:00:00Z")
+        .containsEntry("saleEndsAt", "2099-07-05T16:00:00Z");
+  }
+
+  @Test
+  void shouldEndNothingWhileTheStartIsWithdrawn() {
+    TestShop shop = TestShop.open(server, "endless");
+    String ended = "'endsAt':'" + inDays(-1) + "','saleEndsAt':'" + inDays(-2) + "'";
+    describe(shop, startsAt(inDays(-2)), ended);
+    awaitSale(shop, "closed");
+
+    assertThat(describe(shop, ended).getMap()).doesNotContainKeys("endsAt", "saleEndsAt");
+
+    awaitSale(shop, "on-sale");
+    assertThat(server.get(shop.path("/run")).body()).doesNotContain("\"past\"");
+  }
+
+  @Test
+  void shouldNotLockAnEventThatHasOnlyAnEndAsPast() {
+    TestShop shop = TestShop.open(server, "only-an-end");
+
+    describe(shop, "'endsAt':'" + inDays(-1) + "'");
+
+    assertThat(succeeded(server.get(shop.path("/run"))).body()).doesNotContain("\"past\"");
+  }
+
+  @Test
+  void shouldLeaveASalesEndThatWasSetWhileTheStartWasWithdrawn() {
+    TestShop shop = TestShop.open(server, "set-undated");
+    String salesEnd = "'saleEndsAt':'2099-06-01T10:00:00Z'";
+    describe(shop, MARCH, TIMES);
+    describe(shop, TIMES);
+    describe(shop, salesEnd);
+
+    assertThat(describe(shop, JULY, salesEnd).getString("saleEndsAt"))
+        .isEqualTo("2099-06-01T10:00:00Z");
+  }
+
+  private static void extend(TestShop shop, Opened order, Instant until) {
+    succeeded(
+        server.post(
+            shop.path("/orders/" + order.order() + "/extensions"),
+            JsonObject.of("until", until.toString()).encode()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2", "2, 1", "-9000, 1"})
+  void shouldNotShortenAnExtendedDeadlineByPostponingInTwoSteps(int firstHours, int hours) {
+    TestShop shop = TestShop.open(server, "twice" + firstHours);
+    Opened order = reserve(shop, 10);
+    succeeded(put(shop, "/payment-ways", "'counter':{'hoursBefore':48}"));
+    extend(shop, order, inDays(10));
+
+    describe(shop, startsAt(inDays(10).plus(Duration.ofHours(firstHours))));
+    describe(shop, startsAt(inDays(10).plus(Duration.ofHours(hours))));
+    awaitWork(shop);
+
+    assertThat(deadline(shop, order)).isEqualTo(inDays(10));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"6, 60, 40", "6, 30, 30", "6, 90, 40"})
+  void shouldGiveBackAnExtensionThatAnEarlierStartHasShortened(int first, int last, int due) {
+    TestShop shop = TestShop.open(server, "extended" + last);
+    describe(shop, startsAt(inDays(60)));
+    succeeded(put(shop, "/payment-ways", "'counter':{'days':14,'hoursBefore':0}"));
+    Opened order = reserve(shop);
+    extend(shop, order, inDays(40));
+    describe(shop, startsAt(inDays(first)));
+    awaitWork(shop);
+    assertThat(deadline(shop, order)).isEqualTo(inDays(first));
+
+    describe(shop, startsAt(inDays(last)));
+    awaitWork(shop);
+
+    assertThat(deadline(shop, order)).isEqualTo(inDays(due));
+  }
+
+  @Test
+  void shouldGiveBackAnExtensionWhenAPostponementIsTakenBack() {
+    TestShop shop = TestShop.open(server, "extended-back");
+    Opened order = reserve(shop, 10);
+    extend(shop, order, inDays(10));
+    describe(shop, startsAt(inDays(60)));
+    awaitWork(shop);
+
+    describe(shop, startsAt(inDays(10)));
+    awaitWork(shop);
+
+    assertThat(deadline(shop, order)).isEqualTo(inDays(10));
+  }
+
+  /** Replaces the follow-up with one in the form that had no baseline. */
+  private static void storeOldFollowUp(TestShop shop, String start, JsonObject fields) {
+    JsonObject document =
+        JsonObject.of(
+                "facts",
+                List.of(start, "", "", "", ""),
+                "tiers",
+                List.of(),
+                "notifiesBuyers",
+                false)
+            .mergeIn(fields);
+    StorePaper store =
+        new StorePaper(
+            server.shard().read(view -> view.workspaces().getFirst().workspace()),
+            PendingFollowUp.KIND.prefix() + shop.event(),
+            PaperCommand.ANY_REVISION,
+            Bytes.copyOf(document.encode().getBytes(UTF_8)));
+    var _ = server.shard().submit(Request.unkeyed(store));
+    await("it is stored", () -> hasFollowUp(shop, document.encode()));
+  }
+
+  @Test
+  void shouldCompleteAFollowUpThatHasNoBaseline() {
+    TestShop shop = TestShop.open(server, "old-work");
+    Opened order = reserve(shop, 30);
+    describe(shop, startsAt(inDays(60)), "'rescheduling':{'keep':['payment-deadlines']}");
+    String from = inDays(30).toString();
+
+    storeOldFollowUp(
+        shop, inDays(60).toString(), JsonObject.of("deadlinesFrom", from, "lastStart", from));
+    awaitFollowUp(shop);
+
+    assertThat(deadline(shop, order)).isEqualTo(inDays(60).minus(Duration.ofHours(2)));
+  }
+
+  @Test
+  void shouldMoveTheTimesOfAStartThatWasWithdrawnWithoutABaseline() {
+    TestShop shop = TestShop.open(server, "old-undated");
+    String salesEnd = "'saleEndsAt':'" + inDays(29) + "'";
+    describe(shop, salesEnd);
+    storeOldFollowUp(shop, "", JsonObject.of("lastStart", inDays(30).toString()));
+
+    assertThat(describe(shop, startsAt(inDays(60)), salesEnd).getInstant("saleEndsAt"))
+        .isEqualTo(inDays(59));
+  }
+
+  private static String until(Instant time) {
+    return "\"until\":\"" + time + "\"";
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 30, 60, 20", "40, 60, 120, 100"})
+  void shouldMoveATierAsIfAStartInThePastHadNotBeen(int tier, int first, int last, int expected) {
+    TestShop shop = TestShop.open(server, "tier-detour" + tier);
+    describe(shop, startsAt(inDays(60)));
+    setTier(shop, until(inDays(tier)));
+    describe(shop, startsAt(inDays(first)));
+    describe(shop, startsAt(inDays(-305)));
+    awaitWork(shop);
+
+    describe(shop, startsAt(inDays(last)));
+
+    assertThat(server.get(shop.path("/prices")).body()).contains(until(inDays(expected)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {40, -5})
+  void shouldMoveTheTierOfACopyWhoseYearIsCorrected(int tier) {
+    TestShop shop = TestShop.open(server, "tier-copied" + tier);
+    describe(shop, startsAt(inDays(60)));
+    setTier(shop, until(inDays(tier)));
+    String dates = ("{'dates':[{" + startsAt(inDays(-275)) + "}]}").replace('\'', '"');
+    JsonObject copied = new JsonObject(succeeded(server.post(shop.path("/copies"), dates)).body());
+    TestShop copy =
+        new TestShop(
+            server, copied.getJsonArray("items").getJsonObject(0).getString("key"), 600_000);
+    server.advance(Duration.ofMinutes(1));
+
+    describe(copy, startsAt(inDays(90)));
+
+    assertThat(server.get(copy.path("/prices")).body()).contains(until(inDays(tier + 30)));
+  }
+
+  @Test
+  void shouldNotMakeUpForADeclinedTierMoveAtTheNextChange() {
+    TestShop shop = TestShop.open(server, "tier-declined");
+    describe(shop, startsAt(inDays(60)));
+    setTier(shop, until(inDays(40)));
+    describe(shop, startsAt(inDays(50)));
+    describe(shop, startsAt(inDays(80)), "'rescheduling':{'keep':['tiers']}");
+
+    describe(shop, startsAt(inDays(80).plus(Duration.ofHours(1))));
+
+    assertThat(server.get(shop.path("/prices")).body())
+        .contains(until(inDays(30).plus(Duration.ofHours(1))));
+  }
+
+  @Test
+  void shouldNotEmailAboutAChangeThatIsUndoneAtOnce() {
+    TestResale gala = TestResale.open(server, "slip", 1);
+    describe(gala.shop(), MARCH);
+    gala.sell("slip@example.org", "A-1");
+
+    describe(gala.shop(), JULY);
+    describe(gala.shop(), MARCH);
+    awaitFollowUp(gala.shop());
+    awaitLaterEmail("after-slip");
+
+    assertThat(updatesTo("slip@example.org")).isEmpty();
   }
 
   @Test
@@ -432,7 +666,7 @@ class ReschedulingTest {
     gala.sell(event + "@example.org", "A-1");
 
     describe(gala.shop(), fields.contains("place") ? fields : fields + "," + place);
-    awaitFollowUp(gala.shop());
+    awaitWork(gala.shop());
     awaitLaterEmail("after-" + event);
 
     await("the email arrives", () -> updatesTo(event + "@example.org").size() >= emails);
