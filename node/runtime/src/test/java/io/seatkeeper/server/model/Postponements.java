@@ -44,7 +44,10 @@ final class Postponements {
     Map<Order, String> deadlines = deadlines(run, event);
     Instant from = event.starts;
     Instant to = from.plus(Duration.ofDays(run.pick(List.of(-40, -1, 1, 180))));
-    JsonObject details = times(from).put("timeZone", ZONE.getId());
+    // With its own venue, this move cannot undo an earlier one whose email is still pending.
+    JsonObject rest =
+        JsonObject.of("timeZone", ZONE.getId(), "place", JsonObject.of("name", run.unique("hall")));
+    JsonObject details = times(from).mergeIn(rest);
     Organiser.put(run, event, "/show", details.copy().put("rescheduling", silently()));
     details.put("startsAt", to.toString());
     String owner = event.workspace.owner();
@@ -61,8 +64,7 @@ final class Postponements {
         run.change(owner, "PUT " + EVENT + "/show", details, event.key).getJsonObject("show");
 
     event.starts = to;
-    Fault.requireEqual(
-        "the other times move with the start", show, times(to).put("timeZone", ZONE.getId()));
+    Fault.requireEqual("the other times move with the start", show, times(to).mergeIn(rest));
     run.node.advance(Duration.ofSeconds(6));
     HeldTicket.pick(run, ticket -> ticket.event() == event)
         .ifPresent(

@@ -72,8 +72,15 @@ final class RunPostponement {
           trailing.key);
     }
     for (Performance date : leadingFirst) {
-      change(date, "PUT", "/show", withStart(date.day, date.day.plusDays(days)));
-      date.day = date.day.plusDays(days);
+      LocalDate day = date.day.plusDays(days);
+      JsonObject form =
+          switch (run.random.nextInt(3)) {
+            case 0 -> moveToThePast(date, today.minusDays(3));
+            case 1 -> withdrawStart(date);
+            default -> times(date.day);
+          };
+      change(date, "PUT", "/show", form.put("startsAt", start(day).toString()));
+      date.day = day;
     }
     if (run.random.nextBoolean()) {
       doorsHour--;
@@ -182,8 +189,38 @@ final class RunPostponement {
     check(date);
   }
 
+  /** A detour, which must not affect where the times end. Returns the details after it. */
+  private JsonObject moveToThePast(Performance date, LocalDate past) {
+    change(date, "PUT", "/show", withStart(date.day, past));
+    return pauseAt(date, times(past));
+  }
+
+  /** Another detour, in which the event has none of its times. */
+  private JsonObject withdrawStart(Performance date) {
+    JsonObject form = times(date.day);
+    form.remove("startsAt");
+    change(date, "PUT", "/show", form);
+    return pauseAt(date, JsonObject.of("timeZone", ZONE.getId()));
+  }
+
+  /** The next change comes before, during or after the follow-up. */
+  private JsonObject pauseAt(Performance date, JsonObject details) {
+    if (run.random.nextBoolean()) {
+      run.node.advance(Duration.ofSeconds(6));
+    }
+    Fault.requireEqual(
+        "the other times follow a past or withdrawn start",
+        read(date, "/show").getJsonObject("show"),
+        details);
+    return details;
+  }
+
   private void check(Performance date) {
     checkTimes(date, date.day);
+    Fault.requireEqual(
+        "a sale that a past start has closed reopens",
+        read(date, "/sale").getString("state"),
+        "on-sale");
     Fault.requireEqual(
         "a reservation is due the chosen hours before the start",
         deadline(date, date.reservation),
