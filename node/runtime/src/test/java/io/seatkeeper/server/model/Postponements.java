@@ -44,7 +44,6 @@ final class Postponements {
     Map<Order, String> deadlines = deadlines(run, event);
     Instant from = event.starts;
     Instant to = from.plus(Duration.ofDays(run.pick(List.of(-40, -1, 1, 180))));
-    // With its own venue, this move cannot undo an earlier one whose email is still pending.
     JsonObject rest =
         JsonObject.of("timeZone", ZONE.getId(), "place", JsonObject.of("name", run.unique("hall")));
     JsonObject details = times(from).mergeIn(rest);

@@ -165,10 +165,9 @@ public final class EventRescheduler {
     }
     List<String> facts = PendingFollowUp.factsOf(change.after());
     boolean isEmailPending = stored.appliesTo(before) && stored.notifiesBuyers();
-    List<String> known = isEmailPending ? stored.knownFacts() : PendingFollowUp.factsOf(before);
-    boolean notifies = (isEmailPending || isAnnounced(change, previous)) && !facts.equals(known);
-    return new PendingFollowUp(
-        facts, moves, null, notifies, null, notifies ? known : null, next, previous);
+    // Even a change that is undone at once is announced: somebody may have bought in between.
+    boolean notifies = isEmailPending || isAnnounced(change, previous);
+    return new PendingFollowUp(facts, moves, null, notifies, null, next, previous);
   }
 
   private TierMover.Plan planTiers(Change change, Baseline previous) {

@@ -76,7 +76,8 @@ record FollowUpTask(
       if (plan != null) {
         baseline = baseline.withDeadlines(baseline.deadlineStarts(), plan.extensions());
       }
-      PendingFollowUp begun = pending.begun(baseline);
+      // The extensions are stored before the deadlines lose them.
+      PendingFollowUp begun = pending.withBaseline(baseline);
       if (!begun.equals(pending)) {
         revision =
             DocumentStore.revisionOf(

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param facts see {@link #factsOf}
  * @param deadlinesFrom only in documents without a baseline: the start that deadlines still follow
  * @param lastStart only in documents without a baseline: the start before the change
- * @param knownFacts the facts that buyers know; null once the emails may have begun
  * @param baseline counts if the details have the facts
  * @param previousBaseline counts if they do not, because the change has failed
  */
@@ -38,12 +37,11 @@ public record PendingFollowUp(
     @Nullable String deadlinesFrom,
     boolean notifiesBuyers,
     @Nullable String lastStart,
-    @Nullable List<String> knownFacts,
     @Nullable Baseline baseline,
     @Nullable Baseline previousBaseline) {
 
   static final PendingFollowUp NONE =
-      new PendingFollowUp(List.of(), List.of(), null, false, null, null, null, null);
+      new PendingFollowUp(List.of(), List.of(), null, false, null, null, null);
 
   public static final DocumentKind<PendingFollowUp> KIND =
       new DocumentKind<>(
@@ -63,7 +61,7 @@ public record PendingFollowUp(
 
   /** A document that has no work, and only keeps a baseline for the next change. */
   static PendingFollowUp keeping(Show show, Baseline baseline) {
-    return new PendingFollowUp(factsOf(show), List.of(), null, false, null, null, baseline, null);
+    return new PendingFollowUp(factsOf(show), List.of(), null, false, null, baseline, null);
   }
 
   /** What buyers must know: the start, the door time and the venue. Missing ones are empty. */
@@ -106,19 +104,10 @@ public record PendingFollowUp(
 
   PendingFollowUp withoutTiers() {
     return new PendingFollowUp(
-        facts,
-        List.of(),
-        deadlinesFrom,
-        notifiesBuyers,
-        lastStart,
-        knownFacts,
-        baseline,
-        previousBaseline);
+        facts, List.of(), deadlinesFrom, notifiesBuyers, lastStart, baseline, previousBaseline);
   }
 
-  /** From now on buyers may have been emailed, so undoing the change must email them too. */
-  PendingFollowUp begun(Baseline current) {
-    return new PendingFollowUp(
-        facts, tiers, null, notifiesBuyers, null, null, current, previousBaseline);
+  PendingFollowUp withBaseline(Baseline current) {
+    return new PendingFollowUp(facts, tiers, null, notifiesBuyers, null, current, previousBaseline);
   }
 }

@@ -607,17 +607,17 @@ class ReschedulingTest {
   }
 
   @Test
-  void shouldNotEmailAboutAChangeThatIsUndoneAtOnce() {
+  void shouldEmailWhoeverBoughtDuringAChangeThatIsUndoneAtOnce() {
     TestResale gala = TestResale.open(server, "slip", 1);
     describe(gala.shop(), MARCH);
-    gala.sell("slip@example.org", "A-1");
 
     describe(gala.shop(), JULY);
+    gala.sell("slip@example.org", "A-1");
     describe(gala.shop(), MARCH);
     awaitFollowUp(gala.shop());
     awaitLaterEmail("after-slip");
 
-    assertThat(updatesTo("slip@example.org")).isEmpty();
+    assertThat(updatesTo("slip@example.org")).hasSize(1);
   }
 
   @Test
