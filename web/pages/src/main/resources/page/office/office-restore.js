@@ -13,7 +13,7 @@ const PATIENCE_MILLIS = 300_000;
 /** @typedef {{quarantined: boolean, pending: number, restorePoint?: string, backupEnd?: string}} Status */
 /** @typedef {{event: string, order: string, change: string, taken: string[], returned: string[], total?: number, currency?: string, digits?: number}} Sale */
 /** @typedef {{event: string, order: string, reason: string}} Conflict */
-/** @typedef {{startsAt?: string, timeZone?: string, place?: {name: string, street?: string, town?: string}}} Details */
+/** @typedef {{startsAt?: string, doorsAt?: string, endsAt?: string, timeZone?: string, place?: {name: string, street?: string, town?: string}}} Details */
 /** @typedef {{label: string, restored: number, later: number}} Capacity */
 /** @typedef {{event: string, change: string, restored?: Details, later?: Details, capacities?: Capacity[]}} EventChange */
 /** @typedef {{event: string, change: string, reason: string}} EventConflict */
@@ -23,9 +23,17 @@ const PATIENCE_MILLIS = 300_000;
 /**
  * @param {string} change date or venue
  * @param {Details} details
+ * @param {Details} other those with which they are compared
  */
-function describe(change, { startsAt, timeZone, place }) {
-  return (change === 'date' ? when(startsAt, timeZone) : [place?.name, place?.street, place?.town].filter(Boolean).join(', ')) || '–';
+function describe(change, { startsAt, doorsAt, endsAt, timeZone, place }, other) {
+  // The doors and the end move with the start, so they are news only if it has stayed.
+  const sameStart = startsAt === other.startsAt;
+  const facts = change === 'date' ? [
+    when(startsAt, timeZone),
+    sameStart && doorsAt && doorsAt !== other.doorsAt && text('restore.doors', { time: when(doorsAt, timeZone) }),
+    sameStart && endsAt && endsAt !== other.endsAt && text('restore.ends', { time: when(endsAt, timeZone) }),
+  ] : [place?.name, place?.street, place?.town];
+  return facts.filter(Boolean).join(', ') || '–';
 }
 
 /** After a restore: a notice on every page, and on its own page the later changes and the promotion. */
@@ -191,7 +199,7 @@ export class OfficeRestore extends OfficePart {
     });
     return html`<li class="line"><div class="grow">
         <p><strong>${names.change}</strong> · ${names.event}</p>
-        ${restored && later ? html`<p class="hint">${describe(change, restored)} → ${describe(change, later)}</p>` : nothing}
+        ${restored && later ? html`<p class="hint">${describe(change, restored, later)} → ${describe(change, later, restored)}</p>` : nothing}
         ${capacities.map((area) => html`<p class="hint">${area.label}: ${number(area.restored)} → ${number(area.later)}</p>`)}
         ${conflict ? html`<p class="notice warn" lang="en">${conflict.reason}</p>` : nothing}</div>
       ${this.owner ? html`<button class="plain apply" ?disabled=${this.busy} @click=${ask('apply')}>${text('restore.apply')}</button>

@@ -119,7 +119,7 @@ final class RestoreCommand extends AdminCommand.Subcommand {
     }
     if (report.laterEventChanges() > 0) {
       System.out.println(
-          "Later dates, venues, cancellations and deletions of events: "
+          "Later dates, venues, capacities, cancellations and deletions of events: "
               + report.laterEventChanges()
               + ". Review them: seatkeeper admin reconcile --config FILE");
     }

@@ -59,11 +59,11 @@ final class Restoring {
     Set<String> undecided = laterChanges(run, moment);
     Map<Event, Integer> raised = raisedCapacities(run, moment);
     goBack(run, moment);
-    raised.forEach((event, capacity) -> event.capacity = capacity);
     run.access.restoredTo(moment.settings.access);
     checkQuarantine(run);
     // A second restore may return to before the decision.
     mark(run, "reconcile");
+    raised.forEach((event, capacity) -> event.capacity = capacity);
     boolean early = run.random.nextBoolean();
     for (TestServer cell : run.node.cells()) {
       run.node.enterAt(cell);

@@ -112,6 +112,19 @@ public final class EmailTexts {
     return text("mail.discarded").replace("{order}", order);
   }
 
+  public String discardedPaymentNotice(String order) {
+    return text("mail.discardedPayment").replace("{order}", order);
+  }
+
+  public String discardedPaymentSubject(String event) {
+    return text("mail.discardedPaymentSubject").replace("{event}", event);
+  }
+
+  /** What the buyer of a discarded order should do about its price. */
+  public String discardedHint(boolean paid) {
+    return paid ? text("mail.discardedPaid") : text("mail.discardedUnpaid");
+  }
+
   public String eventCancelledSubject(String event) {
     return text("mail.calledOffSubject").replace("{event}", event);
   }

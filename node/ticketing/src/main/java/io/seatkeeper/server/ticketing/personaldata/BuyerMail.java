@@ -10,7 +10,8 @@ import io.seatkeeper.server.json.ResponseSchema;
 public record BuyerMail(
     @ApiDoc(
             "The reason for the email: `tickets`, `reservation` (instructions for paying later),"
-                + " `transferred`, `not-resold`, `discarded` (a restore has dropped the order),"
+                + " `transferred`, `not-resold`, `discarded` (a restore has dropped the order or"
+                + " its payment),"
                 + " `payment-reminder`, `updated` (the order was changed), `cancelled`, `changed`,"
                 + " `reminder`, `confirmation` (verifies the buyer's address), `message-` with a"
                 + " message's id, or `orders` (links to all orders for the address). Failed emails"

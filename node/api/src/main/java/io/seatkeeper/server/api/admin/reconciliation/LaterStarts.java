@@ -7,7 +7,10 @@ import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,59 +23,96 @@ import org.jspecify.annotations.Nullable;
  */
 public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedule runs) {
 
+  private static final String SAME_TIME =
+      "The date %s of this run would start at the same time, so the seats would be sold twice. ";
+
   /**
-   * Returns whether a date may take its later start although another date has it. If that one has
-   * yet to leave, this is noted with its pending change.
+   * Returns why a date cannot take its later start; empty if it can. It may join a date whose own
+   * pending change will separate them, because that change then cannot be discarded.
    *
    * @param applied whether the same decision applies the later date of the event with a key
    */
-  public boolean claim(String workspace, String key, Predicate<String> applied)
-      throws InterruptedException {
-    Map<Instant, String> dates = runs.datesByStart(workspace, key);
-    String occupant = occupantOfLaterStart(workspace, key, dates);
-    if (occupant == null) {
-      return false;
+  public String findApplyConflict(String workspace, String key, Predicate<String> applied) {
+    LaterEventChanges stored = undecided.getResident(workspace, key);
+    if (!isLeaving(workspace, key) || stored.mayEndEvent() || isCancelled(workspace, key)) {
+      return "";
     }
-    if (undecided.getResident(workspace, key).sameTimeAs().contains(occupant)) {
-      return true;
+    Map<Instant, List<String>> dates = datesByStart(workspace, key);
+    for (String other : obstaclesOf(workspace, key, dates)) {
+      if (!isLeaving(workspace, other)) {
+        return SAME_TIME.formatted(other) + "Move or cancel it first, or discard this change.";
+      }
+      if (!applied.test(other) && !waitsFor(workspace, other, key, dates, new HashSet<>())) {
+        return SAME_TIME.formatted(other) + "Apply its later date first, or discard this change.";
+      }
     }
-    if (!isLeaving(workspace, occupant)
-        || !(applied.test(occupant) || isInSwap(workspace, key, dates))) {
-      return false;
-    }
-    undecided.replace(workspace, occupant, stored -> stored.withDisplacedBy(key));
-    return true;
+    return "";
   }
 
-  /** Returns why a date cannot keep its restored start; empty if it can. */
-  public String findDiscardConflict(String workspace, String key) {
-    String other = undecided.getResident(workspace, key).displacedBy();
+  /** Returns why a date cannot stay at its start without a change; empty if it can. */
+  public String findDiscardConflict(String workspace, String key, EventChange change) {
+    LaterEventChanges stored = undecided.getResident(workspace, key);
     Instant starts = currentStart(workspace, key);
-    return other != null
-            && starts != null
-            && starts.equals(currentStart(workspace, other))
-            && runs.cancellations().find(workspace, other) == null
-            && runs.cancellations().find(workspace, key) == null
-        ? "The date %s has taken its time, so the seats would be sold twice. Apply this change too, or move one of them."
-            .formatted(other)
-        : "";
-  }
-
-  /** Whether dates wait for each other's times in a circle, so that one of them must go first. */
-  private boolean isInSwap(String workspace, String key, Map<Instant, String> dates) {
-    Set<String> seen = new HashSet<>();
-    String next = occupantOfLaterStart(workspace, key, dates);
-    while (next != null && isLeaving(workspace, next) && seen.add(next)) {
-      next = occupantOfLaterStart(workspace, next, dates);
+    boolean isRestored = Objects.equals(starts, startOf(stored.restored()));
+    boolean isLater = Objects.equals(starts, startOf(stored.later()));
+    // Any other start was set after the restore, and has been checked then.
+    if (starts == null
+        || !(isRestored || isLater)
+        || isCancelled(workspace, key)
+        || (change != EventChange.DATE && isLeaving(workspace, key))) {
+      return "";
     }
-    return seen.contains(key);
+    return datesByStart(workspace, key).getOrDefault(starts, List.of()).stream()
+        .filter(other -> !other.equals(key))
+        .filter(other -> !(isRestored && stored.restoredSameTimeAs().contains(other)))
+        .filter(other -> !(isLater && stored.sameTimeAs().contains(other)))
+        .findFirst()
+        .map(
+            other ->
+                SAME_TIME.formatted(other)
+                    + "Apply this change, or move or cancel that date first.")
+        .orElse("");
   }
 
-  private @Nullable String occupantOfLaterStart(
-      String workspace, String key, Map<Instant, String> dates) {
-    Instant wanted = startOf(undecided.getResident(workspace, key).later());
-    String occupant = wanted == null ? null : dates.get(wanted);
-    return key.equals(occupant) ? null : occupant;
+  /** Whether one date waits for another's time, so that a swap must begin with either of them. */
+  private boolean waitsFor(
+      String workspace,
+      String key,
+      String awaited,
+      Map<Instant, List<String>> dates,
+      Set<String> seen) {
+    return isLeaving(workspace, key)
+        && seen.add(key)
+        && obstaclesOf(workspace, key, dates).stream()
+            .anyMatch(
+                other -> other.equals(awaited) || waitsFor(workspace, other, awaited, dates, seen));
+  }
+
+  /** The dates that have a date's later start, and did not share it at the end of the backup. */
+  private List<String> obstaclesOf(String workspace, String key, Map<Instant, List<String>> dates) {
+    LaterEventChanges stored = undecided.getResident(workspace, key);
+    Instant wanted = startOf(stored.later());
+    return wanted == null
+        ? List.of()
+        : dates.getOrDefault(wanted, List.of()).stream()
+            .filter(other -> !stored.sameTimeAs().contains(other))
+            .toList();
+  }
+
+  /** Unlike {@link RunSchedule#datesByStart}, this lists every date that shares a start. */
+  private Map<Instant, List<String>> datesByStart(String workspace, String key) {
+    Map<Instant, List<String>> dates = new HashMap<>();
+    for (String date : runs.keysOfRun(workspace, key)) {
+      Instant starts = startOf(runs.eventDetails().documents().getResident(workspace, date));
+      if (starts != null && !isCancelled(workspace, date)) {
+        dates.computeIfAbsent(starts, _ -> new ArrayList<>()).add(date);
+      }
+    }
+    return dates;
+  }
+
+  private boolean isCancelled(String workspace, String key) {
+    return runs.cancellations().find(workspace, key) != null;
   }
 
   private boolean isLeaving(String workspace, String key) {

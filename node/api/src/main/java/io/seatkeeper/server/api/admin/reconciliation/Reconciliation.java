@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Command.RestoredBooking;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
+import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
@@ -211,7 +212,7 @@ public final class Reconciliation {
       submitOrSplit(batch.subList(0, batch.size() / 2));
       submitOrSplit(batch.subList(batch.size() / 2, batch.size()));
     } else if (refused != null) {
-      conflicts.put(batch.getFirst().key(), describe(refused));
+      conflicts.put(batch.getFirst().key(), describe(batch.getFirst(), refused));
     }
   }
 
@@ -230,9 +231,9 @@ public final class Reconciliation {
       }
       for (LaterSale sale : swaps) {
         if (refused.rejection() != Rejection.ORDER_CORRECTED) {
-          conflicts.put(sale.key(), describe(refused));
+          conflicts.put(sale.key(), describe(sale, refused));
         } else if (sale.reference().equals(refused.subject())) {
-          conflicts.put(sale.key(), describe(refused));
+          conflicts.put(sale.key(), describe(sale, refused));
           left.remove(sale);
         }
       }
@@ -249,7 +250,7 @@ public final class Reconciliation {
     return links;
   }
 
-  private static String describe(Refused refused) {
+  private String describe(LaterSale sale, Refused refused) {
     return switch (refused.rejection()) {
       case ORDER_CORRECTED -> "The order has been changed since the restore.";
       case RETURN_PENDING ->
@@ -258,10 +259,27 @@ public final class Reconciliation {
               + ". Apply both together, or discard one.";
       case AREA_FULL ->
           refused.subject()
-              + " has too few places for it. Free some, reduce a channel's allocation or raise the"
-              + " capacity.";
+              + (awaitsRaise(sale, refused.subject())
+                  ? " has too few places for it. Decide on the event's later capacity first."
+                  : " has too few places for it. Free some, reduce a channel's allocation or raise"
+                      + " the capacity.");
       default -> Problem.of(refused).detail();
     };
+  }
+
+  private boolean awaitsRaise(LaterSale sale, String area) {
+    return sale.places().stream()
+        .filter(place -> place.label().equals(area))
+        .anyMatch(
+            place ->
+                shard.read(
+                    view -> {
+                      EventView event = WithheldSeats.eventOf(view, place);
+                      return event != null
+                          && undecided
+                              .getOrDefault(event.key(), LaterEventChanges.KIND.absent())
+                              .raises(event.venue().object(place.object()));
+                    }));
   }
 
   /** Null if it succeeded. The seats are unblocked last, so they are never on sale in between. */

@@ -45,11 +45,8 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
   void holdForDecision(BackupEvents restored, BackupEvents laterEvents) throws IOException {
     // Going live ends the test events. A restore to before that has nothing else to keep.
     boolean wentLive = later.workspaces().size() > cluster.catalogue().workspaces().size();
-    Map<List<String>, List<EventView>> runs =
-        laterEvents.all().stream()
-            .filter(found -> !found.log().isEmpty() && !found.event().deleted())
-            .map(LocatedEvent::event)
-            .collect(Collectors.groupingBy(LaterAnnouncements::runOf));
+    Map<List<String>, List<EventView>> restoredRuns = runsOf(restored);
+    Map<List<String>, List<EventView>> runs = runsOf(laterEvents);
     for (LocatedEvent start : restored.all()) {
       EventView event = start.event();
       LocatedEvent found = laterEvents.find(event.event());
@@ -58,7 +55,11 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
       if (event.deleted() || (deleted && wentLive)) {
         continue;
       }
-      holdChanges(start, end, runs.getOrDefault(runOf(event), List.of()));
+      holdChanges(
+          start,
+          end,
+          restoredRuns.getOrDefault(runOf(event), List.of()),
+          runs.getOrDefault(runOf(event), List.of()));
       if (end != null && !deleted) {
         noteSentMessages(event);
       }
@@ -67,9 +68,11 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
 
   /**
    * @param end null if the event was purged
+   * @param restoredRun the dates of its run at the restore point
    * @param run the dates of its run at the end of the backup
    */
-  private void holdChanges(LocatedEvent start, @Nullable EventView end, List<EventView> run)
+  private void holdChanges(
+      LocatedEvent start, @Nullable EventView end, List<EventView> restoredRun, List<EventView> run)
       throws IOException {
     EventView event = start.event();
     Show restored =
@@ -105,10 +108,18 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
         Objects.requireNonNullElse(
             read(cluster.catalogue(), LaterEventChanges.KIND, event),
             LaterEventChanges.KIND.absent());
-    List<String> sameTimeAs =
-        changes.contains(EventChange.DATE)
-            ? findSameTimeDates(event, shown, run)
-            : earlier.sameTimeAs();
+    List<String> sameTimeAs = earlier.sameTimeAs();
+    if (changes.contains(EventChange.CANCELLATION) || changes.contains(EventChange.DELETION)) {
+      // A date that has its start at the end of the backup is its replacement.
+      sameTimeAs = List.of();
+    } else if (changes.contains(EventChange.DATE)) {
+      sameTimeAs = findSameTimeDates(later, event, shown, run);
+    }
+    // While a change is undecided, another date may have its start without anybody's consent.
+    List<String> restoredSameTimeAs =
+        earlier.leavesEventInDoubt()
+            ? earlier.restoredSameTimeAs()
+            : findSameTimeDates(cluster.catalogue(), event, restored, restoredRun);
     if (earlier.changes().contains(EventChange.CAPACITY)) {
       List<String> labels = capacities.stream().map(LaterCapacity::label).toList();
       earlier.capacities().stream()
@@ -130,7 +141,7 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
             sale.stopped() ? earlier.saleState() : sale.state().name(),
             capacities,
             sameTimeAs,
-            earlier.displacedBy()));
+            restoredSameTimeAs));
   }
 
   private void stopSale(LocatedEvent start, LaterEventChanges changes) throws IOException {
@@ -194,19 +205,27 @@ record LaterAnnouncements(OfflineCluster cluster, ShardView later) {
     return changed;
   }
 
-  /** The other dates of an event's run that start with it at the end of the backup. */
-  private List<String> findSameTimeDates(EventView event, Show shown, List<EventView> run) {
+  /** The other dates of an event's run that start with it and are not cancelled. */
+  private static List<String> findSameTimeDates(
+      ShardView catalogue, EventView event, Show shown, List<EventView> run) {
     Instant starts = ShowTimeParser.of(shown).starts();
     return run.stream()
         .filter(other -> starts != null && other.event() != event.event())
-        .filter(other -> read(later, EventCancellationStore.KIND, other) == null)
+        .filter(other -> read(catalogue, EventCancellationStore.KIND, other) == null)
         .filter(
             other -> {
-              Show show = read(later, EventDetailsStore.KIND, other);
+              Show show = read(catalogue, EventDetailsStore.KIND, other);
               return show != null && Objects.equals(starts, ShowTimeParser.of(show).starts());
             })
         .map(EventView::key)
         .toList();
+  }
+
+  private static Map<List<String>, List<EventView>> runsOf(BackupEvents events) {
+    return events.all().stream()
+        .filter(found -> !found.log().isEmpty() && !found.event().deleted())
+        .map(LocatedEvent::event)
+        .collect(Collectors.groupingBy(LaterAnnouncements::runOf));
   }
 
   private static List<String> runOf(EventView event) {

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Command.SetSaleEnded;
 import io.seatkeeper.core.command.Command.SetSaleState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
+import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
 import io.seatkeeper.server.api.admin.events.EventDeleter;
@@ -30,6 +31,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges.LaterCapacity;
+import io.seatkeeper.server.api.shop.mails.AbandonedChange;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.problem.ProblemException;
@@ -162,14 +164,16 @@ record PendingEventChanges(
       return "";
     }
     LaterEventChanges undecided = store.get(workspace, key).record();
-    String conflict = "";
-    if (apply) {
-      conflict = apply(event, change, undecided, chosenDates);
-    } else if (change == EventChange.DATE) {
-      conflict = starts.findDiscardConflict(workspace, key);
-    }
+    String conflict =
+        apply ? apply(event, change, undecided, chosenDates) : discard(event, change, undecided);
     if (!conflict.isEmpty()) {
       return conflict;
+    }
+    if (change != EventChange.CAPACITY
+        && !(apply && change == EventChange.DELETION)
+        && !undecided.without(change).leavesEventInDoubt()) {
+      // Recording this decision releases the announcements that are still queued.
+      retractAnnouncements(event, undecided);
     }
     LaterEventChanges left = store.update(workspace, key, each -> each.without(change)).record();
     if (apply && change == EventChange.DELETION) {
@@ -181,6 +185,27 @@ record PendingEventChanges(
       finish(workspace, key, undecided);
     }
     return "";
+  }
+
+  private String discard(EventMetadata event, EventChange change, LaterEventChanges undecided)
+      throws InterruptedException {
+    return switch (change) {
+      case DATE, CANCELLATION, DELETION ->
+          starts.findDiscardConflict(event.workspace(), event.key(), change);
+      case CAPACITY -> restoreCapacities(event, undecided);
+      case VENUE -> "";
+    };
+  }
+
+  private void retractAnnouncements(EventMetadata event, LaterEventChanges decided)
+      throws InterruptedException {
+    Show current = eventDetails.get(event.workspace(), event.key()).record();
+    if (cancellations.find(event.workspace(), event.key()) == null
+        && Stream.of(EventChange.values())
+            .anyMatch(each -> each.separates(current, decided.later()))) {
+      notifications.retractAbandonedChange(
+          event, new AbandonedChange(event.key(), decided.restored(), decided.later(), current));
+    }
   }
 
   /** The document is removed last, so that the next request resumes the sale after a failure. */
@@ -231,10 +256,15 @@ record PendingEventChanges(
           ? "The event's %s has been changed since the restore.".formatted(change.apiName())
           : "";
     }
-    boolean allowSameTime =
-        change == EventChange.DATE && starts.claim(event.workspace(), event.key(), chosenDates);
+    String conflict =
+        change == EventChange.DATE
+            ? starts.findApplyConflict(event.workspace(), event.key(), chosenDates)
+            : "";
+    if (!conflict.isEmpty()) {
+      return conflict;
+    }
     // Whoever made the change has already notified buyers or declined.
-    Rescheduling asAnnounced = new Rescheduling(KEPT_TIMES, false, allowSameTime);
+    Rescheduling asAnnounced = new Rescheduling(KEPT_TIMES, false, true);
     var _ = rescheduler.change(event, show -> change.applyTo(show, undecided.later()), asAnnounced);
     return "";
   }
@@ -253,6 +283,25 @@ record PendingEventChanges(
         wanted.put(area.label(), area.later());
       }
     }
+    return setCapacities(event, wanted, "discard");
+  }
+
+  /** Takes back a raise that preceded a failed apply. Any other new capacity is the organiser's. */
+  private String restoreCapacities(EventMetadata event, LaterEventChanges undecided)
+      throws InterruptedException {
+    Venue venue = event.read((_, seen) -> seen.venue());
+    Map<String, Integer> wanted =
+        undecided.capacities().stream()
+            .filter(area -> CapacityOverrides.capacityOf(venue, area.label()) == area.later())
+            .collect(Collectors.toMap(LaterCapacity::label, LaterCapacity::restored));
+    return setCapacities(event, wanted, "apply");
+  }
+
+  /**
+   * @param alternative the other decision, which the message of a conflict suggests
+   */
+  private String setCapacities(EventMetadata event, Map<String, Integer> wanted, String alternative)
+      throws InterruptedException {
     try {
       if (!wanted.isEmpty()) {
         var _ = charts.setCapacities(event, wanted);
@@ -260,7 +309,14 @@ record PendingEventChanges(
       return "";
     } catch (ProblemException rejected) {
       // Only the primary cell numbers chart versions. Its absence must not hold up other decisions.
-      return rejected.problem().detail();
+      return rejected.problem().is(Rejection.PLACES_IN_USE)
+          ? "%s would have fewer places than are sold, held or allocated to channels. Free some, reduce an allocation, or %s this change."
+              .formatted(
+                  String.join(
+                      ", ",
+                      Objects.requireNonNullElse(rejected.problem().objects(), wanted.keySet())),
+                  alternative)
+          : rejected.problem().detail();
     }
   }
 
@@ -282,11 +338,6 @@ record PendingEventChanges(
     if (cancellations.find(event.workspace(), event.key()) != null) {
       trySubmit(event, new SetSaleState(event.number(), SaleState.CLOSED));
       return;
-    }
-    Show current = eventDetails.get(event.workspace(), event.key()).record();
-    if (Stream.of(EventChange.values())
-        .anyMatch(each -> each.separates(current, decided.later()))) {
-      notifications.retractAbandonedChange(event);
     }
     String before = decided.saleState();
     if (before == null) {

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.restore;
 import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allowRejection;
 
 import io.seatkeeper.core.codec.OrderCodec;
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.outcome.Rejection;
@@ -13,6 +14,7 @@ import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
@@ -188,9 +190,11 @@ final class PendingSales {
       List<LaterSale> discarded = apply ? List.of() : document.getValue();
       for (LaterSale sale : discarded) {
         LaterOrder order = sale.order();
-        if (order != null && order.replacesMillis() == 0) {
+        if (order != null) {
+          EventMetadata event = events.findOrNull(WorkspaceScope.of(workspace), sale.eventKey());
           // This comes first, because it depends on the emails that the buyer has had.
-          notifications.queueDiscardNotice(OrderCodec.decode(order.bytes()));
+          notifications.queueDiscardNotice(
+              OrderCodec.decode(order.bytes()), event != null && event.mode() != Mode.TEST);
         }
         abandonedMails.discardMailHistory(workspace, sale);
         transfers.withdraw(workspace, sale.group(), sale.reference());

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * @param saleState the state in which the sale resumes; null if it was stopped already
  * @param capacities the standing areas whose capacity changed
  * @param sameTimeAs the other dates of its run that had its later start at the end of the backup
- * @param displacedBy the date of its run that was given its restored start by an applied change
+ * @param restoredSameTimeAs those that had its restored start at the restore point
  */
 @Json
 public record LaterEventChanges(
@@ -45,14 +45,14 @@ public record LaterEventChanges(
     @Nullable String saleState,
     List<LaterCapacity> capacities,
     List<String> sameTimeAs,
-    @Nullable String displacedBy) {
+    List<String> restoredSameTimeAs) {
 
   public static final DocumentKind<LaterEventChanges> KIND =
       new DocumentKind<>(
           "undecided/",
           LaterEventChanges.class,
           new LaterEventChanges(
-              List.of(), Show.NONE, Show.NONE, null, null, List.of(), List.of(), null),
+              List.of(), Show.NONE, Show.NONE, null, null, List.of(), List.of(), List.of()),
           new DocumentOwner.EventKey(OnNewDate.SKIP, OnDeletion.DELETE),
           Location.CELL,
           OnGoLive.SKIP,
@@ -64,6 +64,7 @@ public record LaterEventChanges(
     // Earlier builds did not store these.
     capacities = List.copyOf(Objects.requireNonNullElse(capacities, List.of()));
     sameTimeAs = List.copyOf(Objects.requireNonNullElse(sameTimeAs, List.of()));
+    restoredSameTimeAs = List.copyOf(Objects.requireNonNullElse(restoredSameTimeAs, List.of()));
   }
 
   @Json
@@ -109,7 +110,17 @@ public record LaterEventChanges(
 
   /** Whether it is open when, where or whether the event takes place. */
   public boolean leavesEventInDoubt() {
-    return changes().stream().anyMatch(change -> change != EventChange.CAPACITY);
+    return leavesDetailsInDoubt() || mayEndEvent();
+  }
+
+  /** Whether it is open when or where the event takes place. */
+  public boolean leavesDetailsInDoubt() {
+    return changes().contains(EventChange.DATE) || changes().contains(EventChange.VENUE);
+  }
+
+  /** Whether a cancellation or deletion is pending. */
+  public boolean mayEndEvent() {
+    return changes().contains(EventChange.CANCELLATION) || changes().contains(EventChange.DELETION);
   }
 
   /** Whether a pending change would give an area more places than it has. */
@@ -122,11 +133,6 @@ public record LaterEventChanges(
   public LaterEventChanges without(EventChange decided) {
     List<String> left = pending.stream().filter(name -> !name.equals(decided.apiName())).toList();
     return new LaterEventChanges(
-        left, restored, later, cancellation, saleState, capacities, sameTimeAs, displacedBy);
-  }
-
-  public LaterEventChanges withDisplacedBy(String date) {
-    return new LaterEventChanges(
-        pending, restored, later, cancellation, saleState, capacities, sameTimeAs, date);
+        left, restored, later, cancellation, saleState, capacities, sameTimeAs, restoredSameTimeAs);
   }
 }

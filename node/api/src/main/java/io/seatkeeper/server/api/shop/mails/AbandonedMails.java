@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
@@ -9,13 +10,18 @@ import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Addition;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
 import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /**
  * The emails of a history that a restore has abandoned. Personal data is restored to its latest
@@ -68,9 +74,12 @@ public final class AbandonedMails {
   }
 
   private boolean awaitsSale(Waiting mail) {
-    // A notice is queued before its discard is recorded, so that no failure loses it.
+    // A notice is queued before its discard is recorded, so that no failure loses it. An
+    // announcement is queued before it is known whether its order will exist.
+    String kind = mail.mail().kind();
     return (restores.isAbandoned(mail.mail().since())
-            || mail.mail().kind().equals(NotificationService.DISCARDED))
+            || kind.equals(NotificationService.DISCARDED)
+            || kind.equals(NotificationService.CHANGED))
         && restores.laterSales().findPending(mail.workspace(), mail.group(), mail.mail().order())
             != null;
   }
@@ -93,6 +102,79 @@ public final class AbandonedMails {
     return true;
   }
 
+  /** Whether an email must not say when and where an event takes place. */
+  boolean leavesDetailsInDoubt(String workspace, String event) {
+    return undecided.getResident(workspace, event).leavesDetailsInDoubt();
+  }
+
+  /**
+   * Queues an event's details for the buyers whom a change has misinformed, including those of
+   * pending sales, and drops its queued announcements to the others.
+   *
+   * @param attending the buyers of the orders that the event has now
+   * @return the misinformed buyers
+   */
+  List<Buyer> retract(EventMetadata event, Stream<StoredBuyer> attending, AbandonedChange change)
+      throws InterruptedException {
+    Stream<String> pending =
+        restores
+            .laterSales()
+            .listPending(event.workspace())
+            .filter(
+                sale ->
+                    sale.places().stream()
+                        .anyMatch(place -> place.event() == event.number() && place.after() > 0))
+            .map(LaterSale::reference);
+    List<Buyer> misinformed = new ArrayList<>();
+    for (List<String> batch :
+        Stream.concat(attending.map(kept -> kept.buyer().order()), pending)
+            .distinct()
+            .gather(Gatherers.windowFixed(NotificationService.BATCH))
+            .toList()) {
+      List<Addition> additions;
+      do {
+        additions = new ArrayList<>();
+        for (String order : batch) {
+          StoredBuyer kept = personalData.buyer(event.workspace(), event.group(), order);
+          if (kept != null && isMisinformed(kept.buyer(), change)) {
+            additions.add(new Addition(event.workspace(), kept, NotificationService.CHANGED, 1));
+          } else if (kept != null && change.leavesNoNewsFor(kept.buyer())) {
+            dropAnnouncement(event, order);
+          }
+        }
+      } while (!additions.isEmpty() && !outbox.enqueue(additions));
+      additions.forEach(addition -> misinformed.add(addition.stored().buyer()));
+    }
+    return misinformed;
+  }
+
+  private boolean isMisinformed(Buyer buyer, AbandonedChange change) {
+    return !buyer.mail().isEmpty()
+        && change.hasMisinformed(buyer, buyer.mails().stream().filter(this::includes).toList());
+  }
+
+  private void dropAnnouncement(EventMetadata event, String order) throws InterruptedException {
+    while (true) {
+      StoredBuyer kept = personalData.buyer(event.workspace(), event.group(), order);
+      BuyerMail mail = kept == null ? null : kept.buyer().latestMail(NotificationService.CHANGED);
+      if (kept == null
+          || mail == null
+          || !mail.state().equals(BuyerMail.WAITING)
+          || !includes(mail)
+          || !isOnlyAbout(event, kept.buyer())
+          || outbox.removeMails(event.workspace(), kept, List.of(mail), kept.buyer().told())) {
+        return;
+      }
+    }
+  }
+
+  /** An order of several dates has one announcement, which may be about another of them. */
+  private static boolean isOnlyAbout(EventMetadata event, Buyer buyer) {
+    NotifiedState told = buyer.told();
+    Map<String, String> starts = told == null ? null : told.starts();
+    return starts == null || starts.keySet().stream().allMatch(event.key()::equals);
+  }
+
   /** Removes the record of a buyer's emails about a later sale that will not be applied. */
   public void discardMailHistory(String workspace, LaterSale sale) throws InterruptedException {
     LaterOrder later = sale.order();
@@ -106,11 +188,14 @@ public final class AbandonedMails {
           buyer.mails().stream()
               .filter(mail -> ABOUT_THE_ORDER.contains(mail.kind()) && includes(mail))
               .toList();
+      NotifiedState told = buyer.told();
       NotifiedState known =
           mails.stream().anyMatch(mail -> mail.state().equals(BuyerMail.SENT))
               ? new NotifiedState(
-                  OTHER_PLACES, Math.min(buyer.notifiedRefund(), later.moneyBackBefore()))
-              : buyer.told();
+                  OTHER_PLACES,
+                  Math.min(buyer.notifiedRefund(), later.moneyBackBefore()),
+                  told == null ? null : told.starts())
+              : told;
       if (mails.isEmpty() || outbox.removeMails(workspace, kept, mails, known)) {
         return;
       }

@@ -17,6 +17,7 @@ import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
+import io.seatkeeper.server.api.shop.tickets.OrderEventDetails.EventDescription;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -176,6 +177,12 @@ public final class EventReminders {
       notifications.queueForEvent(event, NotificationService.REMINDER, number, wanted);
     }
     return window;
+  }
+
+  /** Whether a queued reminder is still due: the event may have been moved while it waited. */
+  public static boolean isForStartOf(EventDescription event, long number) {
+    String starts = event.show().startsAt();
+    return starts != null && OffsetDateTime.parse(starts).toEpochSecond() == number;
   }
 
   /** A buyer who has just received the tickets needs no reminder. */

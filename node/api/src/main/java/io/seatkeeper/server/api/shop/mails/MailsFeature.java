@@ -114,7 +114,8 @@ public final class MailsFeature extends ApiFeature {
                     contactMails,
                     mailGuard,
                     context.restores(),
-                    new OrderLinks(orders, personalData, context.time())));
+                    new OrderLinks(orders, personalData, context.time()),
+                    abandonedMails));
     BackgroundBudget.Share budget = context.background().newShare("mail");
     MailWorker worker =
         new MailWorker(

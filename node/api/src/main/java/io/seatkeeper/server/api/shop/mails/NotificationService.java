@@ -148,13 +148,20 @@ public final class NotificationService {
         : Stream.of(outboxAddition(found, kept, due.kind(), due.number()));
   }
 
-  /** Notifies the buyer of a later order that will not be restored, once. */
-  public void queueDiscardNotice(OrderView order) throws InterruptedException {
+  /** Notifies the buyer of a later order or payment that will not be restored, once. */
+  public void queueDiscardNotice(OrderView later, boolean live) throws InterruptedException {
+    String workspace = later.workspace();
     while (isMailEnabled()) {
-      StoredBuyer kept = personalData.buyer(order.workspace(), order.group(), order.reference());
-      if (kept == null
-          || !OrderNotificationRule.needsDiscardNotice(order, kept.buyer())
-          || outbox.enqueue(List.of(new Addition(order.workspace(), kept, DISCARDED, 1)))) {
+      StoredBuyer kept = personalData.buyer(workspace, later.group(), later.reference());
+      if (kept == null) {
+        return;
+      }
+      LoadedOrder restored = orders.findOrNull(workspace, kept.buyer().event(), later.reference());
+      OrderNotificationRule.DueMail due =
+          OrderNotificationRule.discardNotice(
+              later, restored == null ? null : restored.order(), kept.buyer(), live);
+      if (due == null
+          || outbox.enqueue(List.of(new Addition(workspace, kept, due.kind(), due.number())))) {
         return;
       }
     }
@@ -221,7 +228,8 @@ public final class NotificationService {
       if (kept == null || kept.buyer().mail().isEmpty()) {
         return false;
       }
-      BuyerMail before = kept.buyer().latestMail(kind);
+      // A reminder keeps its number, which is the start that it is for.
+      BuyerMail before = kind.equals(REMINDER) ? null : kept.buyer().latestMail(kind);
       boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
       long number = before == null ? minNumber : Math.max(minNumber, before.number() + 1);
       if (waits || tryQueue(found, List.of(kept), kind, number)) {
@@ -262,13 +270,19 @@ public final class NotificationService {
       }
     }
     flushBatch(found, batch, kind, number);
-    List<ContactMails.Holder> holders = contacts.nonBuyerHolders(metadata, kind, told.stream());
+    return told.size() + queueForOtherHolders(metadata, kind, number, told);
+  }
+
+  /** Returns the number of holders who are not among some buyers, including earlier recipients. */
+  private int queueForOtherHolders(EventMetadata event, String kind, long number, List<Buyer> told)
+      throws InterruptedException {
+    List<ContactMails.Holder> holders = contacts.nonBuyerHolders(event, kind, told.stream());
     queueForHolders(
         holders.stream()
             .filter(holder -> holder.last() == null || holder.last().number() != number)
             .toList(),
         number);
-    return told.size() + holders.size();
+    return holders.size();
   }
 
   /** Emails an edition of an event's details to everybody whom it concerns, once. */
@@ -277,11 +291,14 @@ public final class NotificationService {
   }
 
   /** Sends an event's details again if its buyers were told of a change that a restore undid. */
-  public void retractAbandonedChange(EventMetadata event) throws InterruptedException {
-    Predicate<Buyer> misinformed =
-        buyer -> Stream.ofNullable(buyer.latestMail(CHANGED)).anyMatch(abandoned::includes);
-    if (buyersOf(event).stream().map(StoredBuyer::buyer).anyMatch(misinformed)) {
-      var _ = queueForEvent(event, CHANGED, 1, misinformed);
+  public void retractAbandonedChange(EventMetadata event, AbandonedChange change)
+      throws InterruptedException {
+    Stream<StoredBuyer> attending =
+        buyersOf(event).stream()
+            .filter(kept -> findBookedOrder(event, kept.buyer(), CHANGED) != null);
+    List<Buyer> told = abandoned.retract(event, attending, change);
+    if (!told.isEmpty()) {
+      var _ = queueForOtherHolders(event, CHANGED, 1, told);
     }
   }
 
@@ -412,9 +429,10 @@ public final class NotificationService {
    * emails. A reminder's number is the time of its event.
    */
   private boolean isSent(BuyerMail before, long number) {
-    return abandoned.includes(before)
-        ? before.kind().equals(REMINDER) && before.number() == number
-        : before.number() >= number;
+    boolean counts = !abandoned.includes(before) && before.number() >= number;
+    return before.kind().equals(REMINDER)
+        ? before.number() == number || (counts && before.state().equals(BuyerMail.SENT))
+        : counts;
   }
 
   private @Nullable LoadedOrder findBookedOrder(EventMetadata metadata, Buyer buyer, String kind) {

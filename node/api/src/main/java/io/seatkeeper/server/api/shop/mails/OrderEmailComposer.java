@@ -70,7 +70,8 @@ public final class OrderEmailComposer {
       ContactMails contacts,
       MailGuard mailGuard,
       Restores restores,
-      OrderLinks links) {
+      OrderLinks links,
+      AbandonedMails abandoned) {
     this.links = links;
     this.orders = orders;
     this.personalData = personalData;
@@ -83,7 +84,7 @@ public final class OrderEmailComposer {
     this.mailGuard = mailGuard;
     this.restores = restores;
     this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
-    this.unticketed = new UnticketedEmails(methods, orderEventDetails, settings);
+    this.unticketed = new UnticketedEmails(methods, orderEventDetails, abandoned, settings);
   }
 
   /** Whether an email must wait, because its network or event has caused too many. */
@@ -163,8 +164,10 @@ public final class OrderEmailComposer {
     }
     OrderService.LoadedOrder found = findOrder(waiting.workspace(), queuedEmail);
     if (queuedEmail.kind().equals(NotificationService.DISCARDED)) {
-      // An order that exists was applied after all.
-      return found == null ? composeDiscardNotice(waiting, buyer) : null;
+      // An order that stands was applied after all, or the provider has reported its payment.
+      return found != null && OrderNotificationRule.stands(found.order())
+          ? null
+          : composeDiscardNotice(waiting, found, buyer);
     }
     boolean cancelled = queuedEmail.kind().equals(NotificationService.CANCELLED);
     if (found == null || (!cancelled && EventDirectory.isDeleted(found.event()))) {
@@ -179,11 +182,18 @@ public final class OrderEmailComposer {
     return isStillAddressee(waiting, buyer, generation) ? email : composeForBuyer(waiting);
   }
 
-  private EmailMessage composeDiscardNotice(Waiting waiting, Buyer buyer) {
+  private EmailMessage composeDiscardNotice(
+      Waiting waiting, OrderService.@Nullable LoadedOrder found, Buyer buyer) {
     EmailTexts emailTexts = new EmailTexts(texts, buyer.language());
     EventMetadata event =
         orders.events().findOrNull(WorkspaceScope.of(waiting.workspace()), buyer.event());
-    EmailDraft draft = unticketed.draftDiscarded(event, buyer, emailTexts);
+    long number = waiting.mail().number();
+    boolean remains = found != null && TicketEligibility.awaitsPayment(found.order());
+    EmailDraft draft = unticketed.draftDiscarded(event, number, remains, buyer, emailTexts);
+    boolean paid =
+        number == OrderNotificationRule.DISCARDED_PAID
+            && event != null
+            && event.mode() != Mode.TEST;
     return new EmailMessage(
         messageId(waiting, orders.keysOf(waiting.workspace()), 0),
         buyer.mail(),
@@ -193,7 +203,7 @@ public final class OrderEmailComposer {
         null,
         "",
         null,
-        List.of());
+        rateLimitKeys(waiting, buyer, paid));
   }
 
   /**
@@ -246,13 +256,16 @@ public final class OrderEmailComposer {
    */
   private static List<String> rateLimitKeys(
       OrderService.LoadedOrder found, Waiting waiting, Buyer buyer) {
+    return rateLimitKeys(
+        waiting, buyer, found.order().wasCaptured() && found.event().mode() != Mode.TEST);
+  }
+
+  private static List<String> rateLimitKeys(Waiting waiting, Buyer buyer, boolean paid) {
     String order = MailRateLimiter.orderKey(waiting.group(), buyer.order());
     if (!buyer.unconfirmed() || OrderNotificationRule.isNotice(waiting.mail().kind())) {
       return List.of();
     }
-    return !found.order().wasCaptured() || found.event().mode() == Mode.TEST
-        ? List.of(order, MailRateLimiter.addressKey(buyer.mail()))
-        : List.of(order);
+    return paid ? List.of(order) : List.of(order, MailRateLimiter.addressKey(buyer.mail()));
   }
 
   /** Returns null if the order's event was purged. */

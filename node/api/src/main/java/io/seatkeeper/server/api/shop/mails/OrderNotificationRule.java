@@ -21,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  * already been sent.
  */
 final class OrderNotificationRule {
+  // A discarded order is gone when its notice is composed, so the number says what was paid.
+  static final long DISCARDED_UNPAID = 1;
+  static final long DISCARDED_PAID = 2;
+  static final long DISCARDED_FREE = 3;
+
   private OrderNotificationRule() {}
 
   record DueMail(String kind, long number) {}
@@ -56,9 +61,7 @@ final class OrderNotificationRule {
 
   /** The email that replaces a withdrawn link; null if the buyer has nothing to show or pay. */
   static @Nullable DueMail reissueMail(OrderView order, Buyer buyer) {
-    if (buyer.mail().isEmpty()
-        || NotificationService.areTicketsHeldBack(buyer)
-        || !(isReserved(order) || TicketEligibility.hasTickets(order))) {
+    if (buyer.mail().isEmpty() || NotificationService.areTicketsHeldBack(buyer) || !stands(order)) {
       return null;
     }
     String kind =
@@ -72,19 +75,34 @@ final class OrderNotificationRule {
   }
 
   /**
-   * Whether the buyer of an order that a restore drops may believe that it stands.
+   * The notice for a buyer who may rely on a later sale that is discarded; null if none is needed.
+   * Anybody can enter an address, so it must have had an email or belong to a real payment.
    *
-   * @param order as at the end of the backup
+   * @param later the order at the end of the backup
+   * @param restored null if the restore point lacks the order
    */
-  static boolean needsDiscardNotice(OrderView order, Buyer buyer) {
+  static @Nullable DueMail discardNotice(
+      OrderView later, @Nullable OrderView restored, Buyer buyer, boolean live) {
+    boolean paid = later.wasCaptured() && !later.isFree();
     if (buyer.mail().isEmpty()
+        || (buyer.told() == null && !(paid && live))
         || buyer.latestMail(NotificationService.DISCARDED) != null
         || NotificationService.areTicketsHeldBack(buyer)
-        || awaitsConfirmation(order, buyer)) {
-      return false;
+        || awaitsConfirmation(later, buyer)) {
+      return null;
     }
-    return order.state().isBooked()
-        || (buyer.told() != null && !wasSent(buyer, NotificationService.CANCELLED));
+    boolean needed =
+        restored == null
+            ? later.state().isBooked()
+                || (buyer.told() != null && !wasSent(buyer, NotificationService.CANCELLED))
+            : stands(later) && !stands(restored);
+    long number = paid ? DISCARDED_PAID : later.isFree() ? DISCARDED_FREE : DISCARDED_UNPAID;
+    return needed ? new DueMail(NotificationService.DISCARDED, number) : null;
+  }
+
+  /** Whether an order has tickets or is reserved, which {@link #dueMail} then reports. */
+  static boolean stands(OrderView order) {
+    return TicketEligibility.hasTickets(order) || isReserved(order);
   }
 
   private static boolean wasSent(Buyer buyer, String kind) {

@@ -76,7 +76,7 @@ final class TicketEmails {
       case NotificationService.CHANGED -> builder.draftEventChange(email.number());
       case NotificationService.TRANSFERRED, NotificationService.NOT_RESOLD ->
           builder.draftNotice(email.kind());
-      default -> builder.draftReminder();
+      default -> builder.draftReminder(email.number());
     };
   }
 
@@ -327,7 +327,10 @@ final class TicketEmails {
               transferred ? resale.acceptedSubject() : resale.notResoldSubject(), body, null, null);
     }
 
-    EmailDraft draftReminder() {
+    @Nullable EmailDraft draftReminder(long number) {
+      if (shows.stream().noneMatch(show -> EventReminders.isForStartOf(show, number))) {
+        return null;
+      }
       body.paragraph(words.reminder());
       shows.forEach(show -> body.panel(formatEvent(show, words.ticketTexts())));
       body.button(words.openLinkLabel(), page);

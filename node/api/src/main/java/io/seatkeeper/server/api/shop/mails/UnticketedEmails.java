@@ -35,10 +35,15 @@ import org.jspecify.annotations.Nullable;
 final class UnticketedEmails {
   private final PaymentMethods methods;
   private final OrderEventDetails orderEventDetails;
+  private final AbandonedMails abandoned;
   private final MailSettings settings;
 
   UnticketedEmails(
-      PaymentMethods methods, OrderEventDetails orderEventDetails, MailSettings settings) {
+      PaymentMethods methods,
+      OrderEventDetails orderEventDetails,
+      AbandonedMails abandoned,
+      MailSettings settings) {
+    this.abandoned = abandoned;
     this.methods = methods;
     this.orderEventDetails = orderEventDetails;
     this.settings = settings;
@@ -71,7 +76,9 @@ final class UnticketedEmails {
     }
     for (EventDescription show : shows) {
       body.panel(
-          TicketEmails.formatEvent(show, texts.ticketTexts())
+          (showChanged
+                  ? TicketEmails.formatEvent(show, texts.ticketTexts())
+                  : formatEvent(order.workspace(), show, texts))
               + "\n"
               + formatPlaces(document, show, texts));
     }
@@ -88,11 +95,23 @@ final class UnticketedEmails {
             : reminds
                 ? texts.paymentReminderSubject(document.eventName())
                 : texts.reservedSubject(document.eventName());
+    boolean namesStarts =
+        showChanged
+            || shows.stream()
+                .noneMatch(show -> abandoned.leavesDetailsInDoubt(order.workspace(), show.event()));
     return new EmailDraft(
         subject,
         body,
         null,
-        OrderNotificationRule.notifiedStateOf(order).withStarts(TicketEmails.startTimes(shows)));
+        OrderNotificationRule.notifiedStateOf(order)
+            .withStarts(namesStarts ? TicketEmails.startTimes(shows) : null));
+  }
+
+  /** While a later date or venue is pending, the buyer may know better than the restored event. */
+  private String formatEvent(String workspace, EventDescription show, EmailTexts texts) {
+    return abandoned.leavesDetailsInDoubt(workspace, show.event())
+        ? show.name()
+        : TicketEmails.formatEvent(show, texts.ticketTexts());
   }
 
   private List<EventDescription> eventsOf(LoadedOrder found) {
@@ -175,7 +194,7 @@ final class UnticketedEmails {
       body.paragraph(texts.cancelledNotice(order.reference()));
     }
     cancellations.stream().map(CalledOff::note).distinct().forEach(body::paragraph);
-    shows.forEach(show -> body.panel(TicketEmails.formatEvent(show, texts.ticketTexts())));
+    shows.forEach(show -> body.panel(formatEvent(order.workspace(), show, texts)));
     body.paragraph(unpaid == null ? "" : texts.doNotPay());
     if (late == null) {
       addRefundDetails(body, order, buyer, texts);
@@ -184,21 +203,37 @@ final class UnticketedEmails {
   }
 
   /**
-   * States that a restore has dropped an order.
+   * States that a restore has dropped an order or its payment.
    *
    * @param event null if it is gone too, which leaves only its key
+   * @param number that of the email, which says what was paid
+   * @param remains whether the order still exists, and awaits its payment again
    */
-  EmailDraft draftDiscarded(@Nullable EventMetadata event, Buyer buyer, EmailTexts texts) {
+  EmailDraft draftDiscarded(
+      @Nullable EventMetadata event, long number, boolean remains, Buyer buyer, EmailTexts texts) {
     List<EventDescription> shows =
         event == null ? List.of() : orderEventDetails.describe(event, List.of(event.number()));
     String name = shows.isEmpty() ? buyer.event() : shows.getFirst().name();
+    boolean paid = number == OrderNotificationRule.DISCARDED_PAID;
     EmailBody body =
-        new EmailBody()
-            .title(name)
-            .paragraph(OrderEmailComposer.greeting(buyer, texts))
-            .paragraph(texts.discardedNotice(buyer.order()));
-    shows.forEach(show -> body.panel(TicketEmails.formatEvent(show, texts.ticketTexts())));
-    return new EmailDraft(texts.cancelledSubject(name), body, null, null);
+        new EmailBody().title(name).paragraph(OrderEmailComposer.greeting(buyer, texts));
+    if (paid && remains) {
+      body.paragraph(texts.discardedPaymentNotice(buyer.order()));
+    } else {
+      body.paragraph(texts.discardedNotice(buyer.order()))
+          .paragraph(
+              number == OrderNotificationRule.DISCARDED_FREE ? "" : texts.discardedHint(paid));
+    }
+    if (event != null) {
+      for (EventDescription show : shows) {
+        body.panel(formatEvent(event.workspace(), show, texts));
+      }
+    }
+    return new EmailDraft(
+        paid && remains ? texts.discardedPaymentSubject(name) : texts.cancelledSubject(name),
+        body,
+        null,
+        null);
   }
 
   /** Asks for a bank account if the refund became due too late for the payment method. */

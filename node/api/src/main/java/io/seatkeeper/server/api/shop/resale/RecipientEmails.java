@@ -4,6 +4,7 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
 import io.seatkeeper.server.api.shop.mails.ContactMails.Draft;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
+import io.seatkeeper.server.api.shop.mails.EventReminders;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -67,7 +68,10 @@ record RecipientEmails(
         order == null
             ? transfers.eventOf(stored)
             : transfers.eventOf(order, transfers.ticketOf(order, recipient));
-    if (event == null || (order == null && !kind.equals(NotificationService.UPDATED))) {
+    if (event == null
+        || (order == null && !kind.equals(NotificationService.UPDATED))
+        || (kind.equals(NotificationService.REMINDER)
+            && !EventReminders.isForStartOf(event, number))) {
       return null;
     }
     EmailTexts words = new EmailTexts(texts, recipient.language());

@@ -18,5 +18,6 @@ class LaterEventChangesTest {
     assertThat(read.changes()).containsExactly(EventChange.DATE);
     assertThat(read.capacities()).isEmpty();
     assertThat(read.sameTimeAs()).isEmpty();
+    assertThat(read.restoredSameTimeAs()).isEmpty();
   }
 }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +38,56 @@ class DiscardedOrderTest {
     Received notice = scene.awaitMails("ada", 2).getLast();
     assertThat(notice.subject()).startsWith("Order cancelled");
     assertThat(notice.text("text/plain")).contains(order.order(), "restore");
+  }
+
+  @Test
+  void shouldNotAskABuyerWhoPaidWhetherTheyHave() throws Exception {
+    scene.markRestorePoint();
+    scene.buy("ada", "Stalls-A-1");
+    scene.restore(false);
+
+    scene.decide("discard");
+
+    assertThat(scene.awaitMails("ada", 2).getLast().text("text/plain"))
+        .contains("You have paid")
+        .doesNotContain("Otherwise");
+  }
+
+  @Test
+  void shouldNotifyTheBuyerOfAConfirmedOrderWhosePaymentIsDiscarded() throws Exception {
+    Opened order = scene.open("ada", "Stalls-A-1");
+    succeeded(scene.gala.step(order, "confirmation", "{\"payment\":\"charge\"}"));
+    scene.markRestorePoint();
+    succeeded(scene.gala.step(order, "payments", "{\"payment\":\"charge\"}"));
+    scene.awaitMails("ada", 1);
+    scene.restore(false);
+
+    scene.decide("discard");
+
+    assertThat(scene.awaitMails("ada", 2).getLast().subject())
+        .startsWith("Your tickets are not valid");
+  }
+
+  @Test
+  void shouldSendAStrangerNoMoreNoticesThanEarlierEmails() throws Exception {
+    scene.send("PUT", scene.gala.path("/payment-ways"), "{\"counter\":{\"days\":5}}");
+    scene.markRestorePoint();
+    JsonObject stranger = JsonObject.of("name", "Some One", "mail", "stranger@example.org");
+    for (int seat = 0; seat < 12; seat++) {
+      Opened order = scene.gala.order("Stalls-%s-%d".formatted(seat < 6 ? "A" : "B", seat % 6 + 1));
+      JsonObject payment = JsonObject.of("key", order.key(), "way", "counter", "buyer", stranger);
+      succeeded(
+          scene.server.post(
+              scene.path(order, "/payment"), payment.encode(), scene.server.publicKey()));
+    }
+    scene.buy("ada", "Stalls-A-7");
+    assertThat(scene.awaitMails("stranger", 10)).hasSize(10);
+    scene.restore(false);
+    scene.server.advance(Duration.ofHours(2));
+
+    scene.decide("discard");
+
+    assertThat(scene.awaitMails("stranger", 20)).hasSize(20);
   }
 
   @Test

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LaterEventChangeTest {
   private static final String FIRST = "2099-05-01T19:00:00Z";
   private static final String POSTPONED = "2099-05-08T19:00:00Z";
+  private static final String THIRD = "2099-05-15T19:00:00Z";
 
   @AutoClose private RestoreFixture scene;
 
@@ -150,6 +151,83 @@ class LaterEventChangeTest {
     scene.restore(false);
 
     assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldNotDiscardADateWhoseStartARecreatedOneHas() throws Exception {
+    scene.markRestorePoint();
+    announce(POSTPONED, "Old Hall");
+    String replacement = sellCopyOf(scene.gala.path(""));
+    scene.restore(false);
+    decideEvent("apply", "gala-2099-05-01");
+
+    assertThat(decideEvent("discard", "gala").list("eventConflicts")).hasSize(1);
+
+    moveOntoOtherDate(replacement, THIRD);
+    assertThat(decideEvent("discard", "gala").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldNotDiscardACancellationWhoseReplacementWasRecreated() throws Exception {
+    String other = addDate(scene.gala.path(""), POSTPONED);
+    scene.markRestorePoint();
+    scene.send("PUT", scene.gala.path("/calling-off"), "{}");
+    sellCopyOf(other);
+    scene.restore(false);
+
+    assertThat(decideEvent("discard", "gala").list("eventConflicts")).hasSize(1);
+    assertThat(scene.decide("apply").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldDiscardADateThatSharedItsStartAtTheRestorePoint() throws Exception {
+    moveOntoOtherDate(addDate(scene.gala.path(""), POSTPONED), FIRST);
+    scene.markRestorePoint();
+    announce(POSTPONED, "Old Hall");
+    scene.restore(false);
+
+    assertThat(scene.decide("discard").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldNotApplyADateWhoseStartADiscardHasKeptTaken() throws Exception {
+    restoreBeforeChain();
+    decideEvent("discard", "gala-2099-05-08");
+
+    assertThat(scene.decide("apply").list("eventConflicts"))
+        .extracting("reason")
+        .singleElement()
+        .asString()
+        .contains("gala-2099-05-08", "discard this change");
+    assertThat(scene.decide("discard").number("pending")).isZero();
+  }
+
+  @Test
+  void shouldNameTheDateThatMustBeAppliedFirst() throws Exception {
+    restoreBeforeChain();
+
+    assertThat(decideEvent("apply", "gala").body()).contains("Apply its later date first");
+
+    decideEvent("apply", "gala-2099-05-08");
+    assertThat(decideEvent("apply", "gala").number("pending")).isZero();
+  }
+
+  /** The second date has joined the third on purpose, and the first has taken its start. */
+  private void restoreBeforeChain() throws Exception {
+    String second = addDate(scene.gala.path(""), POSTPONED);
+    addDate(scene.gala.path(""), THIRD);
+    scene.markRestorePoint();
+    moveOntoOtherDate(second, THIRD);
+    announce(POSTPONED, "Old Hall");
+    scene.restore(false);
+  }
+
+  /** Adds a date at the first start and sells a seat there. Returns its path. */
+  private String sellCopyOf(String original) {
+    String copy = addDate(original, FIRST);
+    scene.send("PUT", copy + "/sale/state", "{\"state\":\"on-sale\"}");
+    scene.send("POST", copy + "/bookings", "{\"order\":\"late\",\"objects\":[\"Stalls-A-1\"]}");
+    return copy;
   }
 
   /** Returns the path of the second date. */

@@ -14,8 +14,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +105,99 @@ class PendingDateTest {
         () -> scene.post.emailsTo("grace@example.org").size() > 1);
 
     assertThat(scene.awaitMails("ada", 2)).hasSize(2);
+  }
+
+  @Test
+  void shouldLeaveThePendingDateOutOfAPaymentReminder() throws Exception {
+    startIn(scene.gala, 30);
+    scene.send("PUT", scene.gala.path("/payment-ways"), "{\"counter\":{\"days\":5}}");
+    reserve("ada", "Stalls-A-1");
+    String restored = dayIn(30);
+    assertThat(scene.awaitMails("ada", 1).getFirst().text("text/plain")).contains(restored);
+    restoreBeforePostponement(scene.gala);
+
+    scene.server.advance(Duration.ofDays(3));
+    scene.server.advanceUntil(
+        "the buyer is reminded",
+        Duration.ofMinutes(30),
+        () -> scene.post.emailsTo("ada@example.org").size() > 1);
+
+    assertThat(scene.awaitMails("ada", 2).getLast().text("text/plain")).doesNotContain(restored);
+  }
+
+  @Test
+  void shouldLeaveThePendingDateOutOfADiscardNotice() throws Exception {
+    scene.markRestorePoint();
+    startIn(scene.gala, 400);
+    Opened order = scene.buy("ada", "Stalls-A-1");
+    scene.restore(false);
+
+    scene.decide("discard", order);
+
+    assertThat(scene.awaitMails("ada", 2).getLast().text("text/plain")).doesNotContain(dayIn(3));
+  }
+
+  @Test
+  void shouldTellALaterBuyerOfTheRestoredDateOnceTheSaleIsApplied() throws Exception {
+    scene.markRestorePoint();
+    scene.buy("grace", "Stalls-A-2");
+    startIn(scene.gala, 400);
+    scene.buy("ada", "Stalls-A-1");
+    scene.restore(false);
+
+    scene.decideChange("discard", "date");
+    scene.server.advance(Duration.ofMinutes(1));
+    scene.decide("apply");
+
+    assertThat(scene.awaitMails("ada", 2).getLast().text("text/plain")).contains(dayIn(3));
+    assertThat(scene.awaitMails("grace", 1)).as("her tickets name the restored date").hasSize(1);
+  }
+
+  @Test
+  void shouldDropAQueuedAnnouncementOfADiscardedDate() throws Exception {
+    scene.buy("ada", "Stalls-A-1");
+    int port = scene.post.port();
+    scene.post.close();
+    scene.markRestorePoint();
+    startIn(scene.gala, 400);
+    scene.send("POST", scene.gala.path("/mails"), "{\"kind\":\"changed\"}");
+    scene.restore(false);
+
+    try (TestMailServer post = TestMailServer.at(port)) {
+      scene.decide("discard");
+      scene.awaitMails("ada", 0);
+
+      assertThat(post.emailsTo("ada@example.org")).isEmpty();
+    }
+  }
+
+  @Test
+  void shouldDropAQueuedReminderOnceTheLaterDateIsApplied() throws Exception {
+    scene.send("PUT", "/v1/mails/reminder", "{\"hours\":48}");
+    Opened order = scene.buy("ada", "Stalls-A-1");
+    int port = scene.post.port();
+    scene.post.close();
+    scene.markRestorePoint();
+    scene.server.advance(Duration.ofHours(36));
+    scene.server.advanceUntil(
+        "the reminder is queued",
+        Duration.ofSeconds(20),
+        () -> scene.get(scene.path(order, "/buyer")).body().contains("\"reminder\""));
+    startIn(scene.gala, 400);
+    scene.restore(false);
+
+    try (TestMailServer post = TestMailServer.at(port)) {
+      scene.decide("apply");
+      scene.awaitMails("ada", 0);
+
+      assertThat(post.emailsTo("ada@example.org")).isEmpty();
+    }
+  }
+
+  /** A day as emails name it. */
+  private String dayIn(int days) {
+    return DateTimeFormatter.ofPattern("d MMMM yyyy", Locale.ENGLISH)
+        .format(today.plus(Duration.ofDays(days)).atZone(ZoneOffset.UTC));
   }
 
   private Opened reserve(String buyer, String seat) {

@@ -183,7 +183,9 @@ class StandingReconciliationTest {
     restore();
     scene.decide("apply", seller);
 
-    assertThat(scene.decide("apply", buyer).number("decided")).isZero();
+    Response waiting = scene.decide("apply", buyer);
+    assertThat(waiting.number("decided")).isZero();
+    assertThat(waiting.body()).contains("later capacity first");
     assertThat(scene.decide("apply").number("pending")).isZero();
     assertThat(resale.tickets(seller)).hasSize(1);
   }
