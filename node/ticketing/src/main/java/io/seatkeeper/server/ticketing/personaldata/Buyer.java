@@ -104,10 +104,20 @@ public record Buyer(
         bought,
         Stream.concat(others.stream(), Stream.of(other)).toList(),
         unconfirmed,
-        news == null ? told : news.inheritStarts(told),
+        notifiedAfter(other, news),
         checkout,
         network,
         generation);
+  }
+
+  private @Nullable NotifiedState notifiedAfter(BuyerMail sent, @Nullable NotifiedState news) {
+    if (news == null) {
+      return told;
+    }
+    // An email about a refund may have been sent while this one was under way.
+    return told != null && sent.kind().equals(BuyerMail.EVENT_CHANGED)
+        ? told.withStarts(news.starts())
+        : news.inheritStarts(told);
   }
 
   /** A copy without some emails, and with the given notified state. */

@@ -27,6 +27,9 @@ public record BuyerMail(
             "The mail server's response to a permanent rejection, or to a temporary one while the"
                 + " email is waiting; or a note that too many emails were sent; otherwise empty.")
         String reason) {
+  /** The kind that announces a change of the event, and says nothing of the order. */
+  public static final String EVENT_CHANGED = "changed";
+
   public static final String WAITING = "waiting";
   public static final String SENT = "sent";
   public static final String REFUSED = "refused";

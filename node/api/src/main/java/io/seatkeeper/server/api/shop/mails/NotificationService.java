@@ -40,7 +40,7 @@ public final class NotificationService {
   public static final String UPDATED = "updated";
   static final String CANCELLED = "cancelled";
   static final String DISCARDED = "discarded";
-  public static final String CHANGED = "changed";
+  public static final String CHANGED = BuyerMail.EVENT_CHANGED;
   public static final String REMINDER = "reminder";
   static final String CONFIRMATION = "confirmation";
   static final String TRANSFERRED = "transferred";
