@@ -7,8 +7,6 @@ import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +35,7 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
     if (!isLeaving(workspace, key) || stored.mayEndEvent() || isCancelled(workspace, key)) {
       return "";
     }
-    Map<Instant, List<String>> dates = datesByStart(workspace, key);
+    Map<Instant, List<String>> dates = runs.datesByStart(workspace, key);
     for (String other : obstaclesOf(workspace, key, dates)) {
       if (!isLeaving(workspace, other)) {
         return SAME_TIME.formatted(other) + "Move or cancel it first, or discard this change.";
@@ -62,7 +60,7 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
         || (change != EventChange.DATE && isLeaving(workspace, key))) {
       return "";
     }
-    return datesByStart(workspace, key).getOrDefault(starts, List.of()).stream()
+    return runs.datesByStart(workspace, key).getOrDefault(starts, List.of()).stream()
         .filter(other -> !other.equals(key))
         .filter(other -> !(isRestored && stored.restoredSameTimeAs().contains(other)))
         .filter(other -> !(isLater && stored.sameTimeAs().contains(other)))
@@ -97,18 +95,6 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
         : dates.getOrDefault(wanted, List.of()).stream()
             .filter(other -> !stored.sameTimeAs().contains(other))
             .toList();
-  }
-
-  /** Unlike {@link RunSchedule#datesByStart}, this lists every date that shares a start. */
-  private Map<Instant, List<String>> datesByStart(String workspace, String key) {
-    Map<Instant, List<String>> dates = new HashMap<>();
-    for (String date : runs.keysOfRun(workspace, key)) {
-      Instant starts = startOf(runs.eventDetails().documents().getResident(workspace, date));
-      if (starts != null && !isCancelled(workspace, date)) {
-        dates.computeIfAbsent(starts, _ -> new ArrayList<>()).add(date);
-      }
-    }
-    return dates;
   }
 
   private boolean isCancelled(String workspace, String key) {

@@ -47,7 +47,7 @@ public record CopyPlanner(EventDirectory events, EventDetailsStore eventDetails,
     ZoneId zone = timesOf(workspace, event.key()).zone();
     String base = keyPrefix(event.key(), Boolean.TRUE.equals(wanted.sameGroup()));
     boolean allowsTwins = Boolean.TRUE.equals(wanted.allowSameTime());
-    Map<String, Map<Instant, String>> datesByRun = new HashMap<>();
+    Map<String, Map<Instant, List<String>>> datesByRun = new HashMap<>();
     Set<String> keys = new HashSet<>();
     Set<List<Object>> performances = new HashSet<>();
     List<PlannedDate> plan = new ArrayList<>();
@@ -72,11 +72,11 @@ public record CopyPlanner(EventDirectory events, EventDetailsStore eventDetails,
       if (!keys.add(key) || (!performances.add(List.of(run, starts)) && !allowsTwins)) {
         throw Problems.invalidValue(field, "The date " + key + " is given twice.");
       }
-      String twin =
+      List<String> twins =
           datesByRun.computeIfAbsent(run, _ -> runs.datesByStart(workspace, key)).get(starts);
-      if (twin != null && !allowsTwins && isEarlier.test(twin)) {
+      if (twins != null && !allowsTwins && isEarlier.test(twins.getFirst())) {
         keys.remove(key);
-        plan.add(new PlannedDate(twin, starts, true));
+        plan.add(new PlannedDate(twins.getFirst(), starts, true));
       } else {
         plan.add(new PlannedDate(key, starts, false));
       }

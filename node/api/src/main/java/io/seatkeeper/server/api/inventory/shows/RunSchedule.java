@@ -5,6 +5,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.ticketing.run.RunKeys;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,13 +39,13 @@ public record RunSchedule(
   }
 
   /** The keys of that run's dates by their starts, without cancelled and archived ones. */
-  public Map<Instant, String> datesByStart(String workspace, String key) {
-    Map<Instant, String> dates = new HashMap<>();
+  public Map<Instant, List<String>> datesByStart(String workspace, String key) {
+    Map<Instant, List<String>> dates = new HashMap<>();
     for (String date : keysOfRun(workspace, key)) {
       Instant starts =
           ShowTimeParser.of(eventDetails.documents().getResident(workspace, date)).starts();
       if (starts != null && cancellations.find(workspace, date) == null) {
-        dates.putIfAbsent(starts, date);
+        dates.computeIfAbsent(starts, _ -> new ArrayList<>()).add(date);
       }
     }
     return dates;

@@ -86,12 +86,12 @@ public final class EventRescheduler {
     if (starts != null
         && !starts.equals(ShowTimeParser.of(before).starts())
         && !Boolean.TRUE.equals(options.allowSameTime())) {
-      String twin = runs.datesByStart(event.workspace(), event.key()).get(starts);
-      if (twin != null && !twin.equals(event.key())) {
+      List<String> twins = runs.datesByStart(event.workspace(), event.key()).get(starts);
+      if (twins != null && !twins.getFirst().equals(event.key())) {
         throw Problem.of(
                 ProblemCode.DATE_EXISTS,
                 "The date %s of this run starts at the same time, so the seats would be sold twice. If that is intended, send rescheduling.allowSameTime."
-                    .formatted(twin))
+                    .formatted(twins.getFirst()))
             .withPointer("/startsAt")
             .toException();
       }
