@@ -247,7 +247,7 @@ export class OfficeShow extends OfficePart {
     const differs = (/** @type {'startsAt' | 'saleEndsAt'} */ name) => after[name] && Date.parse(after[name]) !== Date.parse(before[name] ?? '');
     const isPast = (/** @type {'startsAt' | 'saleEndsAt'} */ name) => differs(name) && Date.parse(after[name] ?? '') < Date.now();
     const warnings = [isPast('startsAt') && text('startPast'), isPast('saleEndsAt') && text('salesEndPast')].filter(Boolean);
-    const moves = before.startsAt && differs('startsAt');
+    const moves = differs('startsAt');
     const notifies = this.sendsMail && isMoved(before, after) && !isPast('startsAt');
     return warnings.length === 0 && !moves && !notifies && !this.hasTwin ? nothing : html`<div class="notice stack tight" id="consequences">
       ${warnings.length > 0 ? html`<p role="status"><b>${warnings.join(' ')}</b></p>` : nothing}

@@ -170,7 +170,7 @@ public final class EventCopier {
    */
   Copied copy(Exchange exchange, EventMetadata event, Copies wanted) throws InterruptedException {
     Original original = event.read((_, seen) -> Original.of(seen));
-    Show show = eventDetails.get(event.workspace(), event.key()).record();
+    Show show = rescheduler.lastDatedDetails(event);
     ShowTimeParser parser = ShowTimeParser.of(show);
     boolean sameSale = Boolean.TRUE.equals(wanted.sameSale());
     List<CopiedEvent> copies = new ArrayList<>();
@@ -303,7 +303,8 @@ public final class EventCopier {
       store.copy(event.workspace(), event.key(), key);
     }
     taxes.copyTaxes(event.workspace(), event.number(), event.workspace(), number);
-    eventDetails.copyToDate(event, key, date.starts());
+    eventDetails.copyToDate(
+        event.workspace(), rescheduler.lastDatedDetails(event), key, date.starts());
     rescheduler.recordCopy(
         original.workspace,
         key,

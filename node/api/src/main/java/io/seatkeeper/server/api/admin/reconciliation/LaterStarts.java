@@ -38,7 +38,8 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
     Map<Instant, List<String>> dates = runs.datesByStart(workspace, key);
     for (String other : obstaclesOf(workspace, key, dates)) {
       if (!isLeaving(workspace, other)) {
-        return SAME_TIME.formatted(other) + "Move or cancel it first, or discard this change.";
+        return SAME_TIME.formatted(other)
+            + "Discard this change, or end the quarantine and move or cancel that date first.";
       }
       if (!applied.test(other) && !waitsFor(workspace, other, key, dates, new HashSet<>())) {
         return SAME_TIME.formatted(other) + "Apply its later date first, or discard this change.";
@@ -68,7 +69,8 @@ public record LaterStarts(DocumentStore<LaterEventChanges> undecided, RunSchedul
         .map(
             other ->
                 SAME_TIME.formatted(other)
-                    + "Apply this change, or move or cancel that date first.")
+                    + "Apply this change, or end the quarantine and move or cancel that date"
+                    + " first.")
         .orElse("");
   }
 

@@ -263,9 +263,20 @@ record PendingEventChanges(
     if (!conflict.isEmpty()) {
       return conflict;
     }
+    Show later = undecided.later();
     // Whoever made the change has already notified buyers or declined.
+    if (change == EventChange.DATE && later.startsAt() == null && current.startsAt() != null) {
+      // Withdrawn with the start, the other times come back with the next one.
+      var _ =
+          rescheduler.change(
+              event,
+              show ->
+                  show.withTimes(
+                      null, show.endsAt(), show.doorsAt(), show.timeZone(), show.saleEndsAt()),
+              new Rescheduling(List.of(), false, true));
+    }
     Rescheduling asAnnounced = new Rescheduling(KEPT_TIMES, false, true);
-    var _ = rescheduler.change(event, show -> change.applyTo(show, undecided.later()), asAnnounced);
+    var _ = rescheduler.change(event, show -> change.applyTo(show, later), asAnnounced);
     return "";
   }
 
@@ -292,6 +303,7 @@ record PendingEventChanges(
     Venue venue = event.read((_, seen) -> seen.venue());
     Map<String, Integer> wanted =
         undecided.capacities().stream()
+            .filter(area -> area.later() > area.restored())
             .filter(area -> CapacityOverrides.capacityOf(venue, area.label()) == area.later())
             .collect(Collectors.toMap(LaterCapacity::label, LaterCapacity::restored));
     return setCapacities(event, wanted, "apply");

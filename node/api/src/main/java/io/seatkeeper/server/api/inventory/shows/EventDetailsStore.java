@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
@@ -53,11 +52,10 @@ public final class EventDetailsStore {
   }
 
   /** Copies an event's details to a new key, shifting its times to a new start. */
-  public void copyToDate(EventMetadata event, String newKey, Instant starts)
+  public void copyToDate(String workspace, Show show, String newKey, Instant starts)
       throws InterruptedException {
-    Show show = get(event.workspace(), event.key()).record();
     documents.store(
-        event.workspace(),
+        workspace,
         newKey,
         PaperCommand.ANY_REVISION,
         ShowTimeParser.of(show).shiftToStart(show, starts));

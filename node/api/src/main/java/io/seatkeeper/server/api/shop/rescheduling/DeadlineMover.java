@@ -105,7 +105,10 @@ record DeadlineMover(
     }
   }
 
-  /** A deadline is shortened only if the start that it follows is later than the new one. */
+  /**
+   * A deadline is shortened only if the start that it follows is later than the new one, or if it
+   * was given while there was no start and would outlast the new one.
+   */
   private Instant follow(Reservation reservation, List<Instant> starts, Instant to) {
     Instant due = reservation.due();
     Instant moved = due;
@@ -117,7 +120,9 @@ record DeadlineMover(
         starts.stream()
             .filter(start -> offered(reservation, start).equals(due))
             .reduce(starts.getFirst(), BinaryOperator.maxBy(Comparator.naturalOrder()));
-    return to.isBefore(followed)
+    boolean outlasts =
+        due.isAfter(to) && due.toEpochMilli() == reservation.payment().originalDeadlineMillis();
+    return to.isBefore(followed) || outlasts
         ? Collections.min(List.of(moved, advanced(reservation, to)))
         : moved;
   }

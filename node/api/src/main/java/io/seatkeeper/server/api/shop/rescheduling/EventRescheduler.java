@@ -99,6 +99,12 @@ public final class EventRescheduler {
     return after;
   }
 
+  /** Returns an event's details with their last start, which may have been withdrawn since. */
+  public Show lastDatedDetails(EventMetadata event) {
+    Show show = details.get(event.workspace(), event.key()).record();
+    return followUps.get(event.workspace(), event.key()).record().baselineFor(show).lastDated(show);
+  }
+
   /** Lets the tiers of a new date in the past follow its start when that is corrected. */
   public void recordCopy(String workspace, String key, Show show, Prices prices)
       throws InterruptedException {
@@ -178,7 +184,7 @@ public final class EventRescheduler {
     }
     return tiers.plan(
         change.event(),
-        futureStart(previous.lastDated(change.before())),
+        futureStart(change.before()),
         to,
         ShowTimeParser.of(change.after()).zone(),
         previous.tiers());

@@ -70,6 +70,20 @@ class LaterCapacityTest {
         .contains("Floor", "apply this change");
   }
 
+  @Test
+  void shouldKeepAReductionThatTheOrganiserHasRepeatedWhenTheChangeIsDiscarded() {
+    allocateBalcony(List.of());
+    JsonObject balcony = JsonObject.of("label", "Balcony", "capacity", 1);
+    scene.send("PUT", GIG + "/capacities", JsonObject.of("areas", List.of(balcony)).encode());
+
+    assertThat(scene.decide("discard").number("pending")).isZero();
+
+    assertThat(scene.get(GIG + "/capacities").list("areas"))
+        .extracting("capacity")
+        .map(capacity -> ((Number) capacity).intValue())
+        .containsExactly(10, 1);
+  }
+
   private void allocateBalcony(List<JsonObject> channels) {
     JsonObject balcony = JsonObject.of("label", "Balcony", "channelCapacities", channels);
     scene.send("PATCH", GIG + "/objects", JsonObject.of("updates", List.of(balcony)).encode());

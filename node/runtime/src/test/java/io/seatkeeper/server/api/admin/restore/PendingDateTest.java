@@ -56,6 +56,24 @@ class PendingDateTest {
   }
 
   @Test
+  void shouldBringBackTheTimesOfAWithdrawnStartThatWasApplied() throws Exception {
+    String show = scene.gala.path("/show");
+    Instant starts = today.plus(Duration.ofDays(30));
+    String salesEnd = starts.minusSeconds(3600).toString();
+    scene.send(
+        "PUT", show, JsonObject.of("startsAt", starts.toString(), "saleEndsAt", salesEnd).encode());
+    scene.markRestorePoint();
+    scene.send("PUT", show, JsonObject.of("saleEndsAt", salesEnd).encode());
+    scene.restore(false);
+    scene.decide("apply");
+
+    Instant next = starts.plus(Duration.ofDays(30));
+    scene.send("PUT", show, JsonObject.of("startsAt", next.toString()).encode());
+
+    assertThat(scene.get(show).body()).contains("\"saleEndsAt\":\"" + next.minusSeconds(3600));
+  }
+
+  @Test
   void shouldHoldAQueuedAnnouncementUntilTheDateIsDecided() throws Exception {
     TestShop other = TestShop.open(scene.server, "other");
     startIn(other, 3);
