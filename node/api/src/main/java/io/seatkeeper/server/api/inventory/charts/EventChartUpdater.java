@@ -21,8 +21,6 @@ import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
@@ -67,13 +65,8 @@ public final class EventChartUpdater {
         metadata,
         current -> {
           ChartView next = charts.require(metadata.workspace(), metadata.chart(), version);
-          ChartView reached = current;
-          for (Venue step : stepsThatKeepWithheldPlaces(metadata, current, next)) {
-            Map<String, Integer> capacities = carriedOver(metadata, reached.venue(), step);
-            reached = charts.storeForEvent(reached, CapacityOverrides.resize(step, capacities));
-            var _ = submit(metadata, reached, Request::unkeyed);
-          }
-          return switchFrom(reached, key, metadata, next);
+          requireWithheldPlacesKept(metadata, current.venue(), next.venue());
+          return switchFrom(current, key, metadata, next);
         });
   }
 
@@ -124,57 +117,25 @@ public final class EventChartUpdater {
         : IndexPreservingVenueRevision.of(now, next);
   }
 
-  /**
-   * The versions, in the event's order, through which it must pass so that its withheld places keep
-   * their identity: the organiser may have renamed them in one and moved them in the next. There
-   * are usually none.
-   */
-  private List<Venue> stepsThatKeepWithheldPlaces(
-      EventMetadata metadata, ChartView current, ChartView next) {
-    WithheldPlaces withheld = metadata.read((_, event) -> WithheldPlaces.of(event));
-    Venue direct = inOrderOf(current.venue(), next.venue());
-    List<String> replaced = withheld.replacedBetween(current.venue(), direct);
-    if (replaced.isEmpty()) {
-      return List.of();
+  private static void requireWithheldPlacesKept(EventMetadata metadata, Venue now, Venue wanted) {
+    Venue next = inOrderOf(now, wanted);
+    List<String> replaced =
+        metadata.read((_, event) -> WithheldPlaces.of(event)).replacedBetween(now, next);
+    if (!replaced.isEmpty()) {
+      List<String> labels =
+          Stream.concat(conflictingLabels(metadata, next).stream(), replaced.stream())
+              .distinct()
+              .toList();
+      throw Problem.of(Rejection.PLACES_IN_USE, "")
+          .withDetail(
+              ("This version of the chart adds places, and lacks some that are sold, held, blocked"
+                      + " or allocated: %s. Keep or release them, or rename and move them in two"
+                      + " updates.")
+                  .formatted(
+                      String.join(", ", labels.subList(0, Math.min(labels.size(), MAX_NAMED)))))
+          .withObjects(labels)
+          .toException();
     }
-    List<Venue> steps = new ArrayList<>();
-    Venue reached = current.venue();
-    for (ChartView version : versionsBetween(current, next)) {
-      Venue step = inOrderOf(reached, version.venue());
-      if (!isSameLayout(reached, step) && keepsPlaces(metadata, withheld, reached, step)) {
-        steps.add(step);
-        reached = step;
-        if (keepsPlaces(metadata, withheld, step, inOrderOf(step, next.venue()))) {
-          return steps;
-        }
-      }
-    }
-    throw mayPutOnSale(replaced, conflictingLabels(metadata, direct));
-  }
-
-  private static boolean keepsPlaces(
-      EventMetadata metadata, WithheldPlaces withheld, Venue before, Venue after) {
-    return withheld.replacedBetween(before, after).isEmpty()
-        && conflictingLabels(metadata, after).isEmpty();
-  }
-
-  private List<ChartView> versionsBetween(ChartView from, ChartView to) {
-    return shards.catalogue().read(view -> view.chartVersions(to.workspace(), to.chart())).stream()
-        .filter(each -> each.version() > from.version() && each.version() < to.version())
-        .sorted(Comparator.comparingInt(ChartView::version))
-        .toList();
-  }
-
-  private static ProblemException mayPutOnSale(List<String> replaced, List<String> taken) {
-    List<String> labels = Stream.concat(taken.stream(), replaced.stream()).distinct().toList();
-    return Problem.of(Rejection.PLACES_IN_USE, "")
-        .withDetail(
-            ("This version of the chart adds places, and lacks some that are sold, held, blocked or"
-                 + " allocated: %s. Keep or release them, or rename and move them in two updates.")
-                .formatted(
-                    String.join(", ", labels.subList(0, Math.min(labels.size(), MAX_NAMED)))))
-        .withObjects(labels)
-        .toException();
   }
 
   private Reply switchFrom(
