@@ -153,7 +153,18 @@ export class OfficeOrder extends OfficePart {
   /** Only a confirmation that has named the money may override the node's rejection. */
   eraseBuyer() {
     return this.attempt(async () => {
-      await this.desk.delete(this.path('buyer') + (this.claims.length > 0 ? '?force=true' : ''));
+      try {
+        await this.desk.delete(this.path('buyer') + (this.claims.length > 0 ? '?force=true' : ''));
+      } catch (error) {
+        if (/** @type {{code?: string}} */ (error).code !== 'BUYER_UNSETTLED' || (await readOpenClaims(this.desk, this.path())).length > 0) {
+          throw error;
+        }
+        // The order itself does not show this claim, so only the rejection reveals it.
+        this.claims = [text('claim.other')];
+        await this.updateComplete;
+        this.openDialog('#erasure');
+        return;
+      }
       this.say(text('buyerForgotten'));
       this.tell('attention-changed', null);
       await this.load();

@@ -316,7 +316,7 @@ public final class BuyerEndpoints {
 
   private void requireErasable(Exchange exchange, BuyerLocation location, String order)
       throws InterruptedException {
-    if (!SeatListQuery.parseFlag(exchange, FORCE, false)) {
+    if (!exchange.credential().secret() || !SeatListQuery.parseFlag(exchange, FORCE, false)) {
       erasureGuard.requireOrderSettled(location.workspace, location.group, order);
     }
   }

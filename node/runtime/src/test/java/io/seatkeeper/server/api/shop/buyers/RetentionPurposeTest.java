@@ -8,6 +8,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.testsupport.Started;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -92,6 +93,12 @@ class RetentionPurposeTest {
     String nobody = "{\"name\":\"\",\"mail\":\"\"}";
 
     assertThat(server.put(path("/buyer"), nobody).code()).isEqualTo("BUYER_UNSETTLED");
+    String byBuyer = JsonObject.of("key", order.key()).encode();
+    assertThat(
+            server
+                .send("PUT", path("/buyer?force=true"), server.publicKey(), byBuyer, Map.of())
+                .code())
+        .isEqualTo("BUYER_UNSETTLED");
     assertThat(name()).isEqualTo("Ada");
 
     succeeded(server.put(path("/buyer?force=true"), nobody));
