@@ -158,6 +158,10 @@ public final class BackupCopier {
     }
     if (keys.isEmpty() || signedFiles > signedBefore) {
       signedFolders.add(node);
+      // These only choose among signed backups, as deleting a subfolder would.
+      for (Path file : ClusterBackupFolder.promotionFiles(node.path)) {
+        Files.copy(file, Files.createDirectories(target).resolve(node.path.relativize(file)));
+      }
     } else {
       DurableFiles.deleteTree(target);
       rejected.retainAll(rejectedBefore);

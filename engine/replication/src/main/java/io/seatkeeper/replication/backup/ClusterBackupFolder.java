@@ -12,9 +12,13 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -101,38 +105,61 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
         .map(last -> new Extent(last.position(), last.wallMillis(), 0));
   }
 
-  /** Records that this cluster sells in place of another, unless one of its nodes has done so. */
+  /** Records that this cluster sells in place of another, unless this node has done so. */
   void recordPromotion(Path own, UUID replaced, Instant now) throws IOException {
     Path file = own.resolve(PROMOTED + replaced);
     if (!Files.exists(file)) {
-      Instant first = promotedInPlaceOf(replaced.toString()).orElse(now);
+      Instant first = promotions().getOrDefault(replaced.toString(), now);
       DurableFiles.replace(file, (first + "\n").getBytes(StandardCharsets.US_ASCII));
     }
   }
 
-  /** When a restore of this cluster, which is backed up beside it, was last promoted. */
-  public Optional<Instant> successorPromotedAt() throws IOException {
-    List<Instant> promotions = new ArrayList<>();
+  /**
+   * When another cluster in the same folder was promoted in this one's place: a restore of this
+   * cluster, or a further restore of the one that it came from. One that this cluster has outlived
+   * is an installation of its own, and does not count.
+   *
+   * @param lastWallMillis until when this cluster is known to have run
+   */
+  public Optional<Instant> replacedAfter(long lastWallMillis) throws IOException {
+    Set<String> origins = new HashSet<>(promotions().keySet());
+    origins.add(cluster);
+    List<Instant> times = new ArrayList<>();
     for (ClusterBackupFolder other : listIn(Objects.requireNonNull(path.getParent()))) {
-      other.promotedInPlaceOf(cluster).ifPresent(promotions::add);
+      if (!other.cluster.equals(cluster)) {
+        Map<String, Instant> its = other.promotions();
+        origins.stream().filter(its::containsKey).map(its::get).forEach(times::add);
+      }
     }
-    return promotions.stream().max(Comparator.naturalOrder());
+    return times.stream()
+        .filter(time -> time.toEpochMilli() > lastWallMillis)
+        .max(Comparator.naturalOrder());
   }
 
-  private Optional<Instant> promotedInPlaceOf(String replaced) throws IOException {
+  /** The files in a node's folder that record a promotion. */
+  static List<Path> promotionFiles(Path node) throws IOException {
+    return DurableFiles.list(node).stream()
+        .filter(file -> String.valueOf(file.getFileName()).startsWith(PROMOTED))
+        .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
+        .toList();
+  }
+
+  /** When this cluster was promoted, by the cluster that it replaced; empty if it replaced none. */
+  private Map<String, Instant> promotions() throws IOException {
+    Map<String, Instant> times = new HashMap<>();
     // Another installation's subfolder may belong to another user.
     for (Path node : Files.isReadable(path) ? nodeFolders() : List.<Path>of()) {
-      Path file = node.resolve(PROMOTED + replaced);
-      if (Files.isReadable(file)) {
+      for (Path file : Files.isReadable(node) ? promotionFiles(node) : List.<Path>of()) {
         try {
-          return Optional.of(
+          times.put(
+              String.valueOf(file.getFileName()).substring(PROMOTED.length()),
               Instant.parse(Files.readString(file, StandardCharsets.ISO_8859_1).strip()));
         } catch (DateTimeParseException _) {
           // Another node's folder may have an intact copy.
         }
       }
     }
-    return Optional.empty();
+    return times;
   }
 
   private Optional<Entry> lastEntry(LogBackupFolder log) throws IOException {

@@ -103,8 +103,16 @@ public record RestorePoint(VerifiedBackup backup, long wallMillis, Map<String, B
     long needed = Objects.requireNonNullElse(untilWallMillis, Long.MAX_VALUE);
     List<RestorePoint> found = new ArrayList<>();
     List<String> newest = new ArrayList<>();
-    for (ClusterBackupFolder cluster : ClusterBackupFolder.listIn(folder)) {
+    List<ClusterBackupFolder> clusters = ClusterBackupFolder.listIn(folder);
+    for (ClusterBackupFolder cluster : clusters) {
       VerifiedBackup backup = VerifiedBackup.of(cluster);
+      // The latest point is that of the cluster that sells. A subfolder that is named is taken.
+      if (untilWallMillis == null
+          && clusters.size() > 1
+          && cluster.replacedAfter(backup.restorableUntil()).isPresent()
+          && !backup.isCutShortBefore(needed)) {
+        continue;
+      }
       long wanted = untilWallMillis == null ? backup.restorableUntil() : untilWallMillis;
       Map<String, BackedUpLog> copies = backup.copiesAt(wanted);
       List<String> damage = backup.condition(List.of()).damage();

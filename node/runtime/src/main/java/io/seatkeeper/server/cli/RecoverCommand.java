@@ -75,17 +75,32 @@ final class RecoverCommand extends AdminCommand.Subcommand {
       return;
     }
     ClusterBackupFolder backup = ClusterBackupFolder.of(settings.folder(), recovery.lostIdentity());
+    long newest =
+        recovery.copies().values().stream()
+            .flatMap(List::stream)
+            .mapToLong(copy -> copy.extent().wallMillis())
+            .max()
+            .orElse(0);
+    Instant replacedAt = backup.replacedAfter(newest).orElse(null);
+    if (replacedAt != null) {
+      throw laterBackup(settings, "a cluster that took this one's place at " + replacedAt);
+    }
     for (Map.Entry<String, List<QuorumLossRecovery.Copy>> log : recovery.copies().entrySet()) {
       Extent end = backup.endOf(log.getKey()).orElse(null);
       if (end != null && log.getValue().stream().allMatch(copy -> copy.extent().endsBefore(end))) {
-        throw new CommandException(
-            ExitCode.NOT_VERIFIED,
-            ("Nothing was changed. The backup in %s has the log %s until %s, which is later than"
-                    + " any surviving disk: run 'admin restore'. If the backup does not restore,"
-                    + " remove the section 'backup' from the configuration for this command.")
-                .formatted(settings.folder(), log.getKey(), formatTime(end.wallMillis())));
+        throw laterBackup(
+            settings, "the log " + log.getKey() + " until " + formatTime(end.wallMillis()));
       }
     }
+  }
+
+  private static CommandException laterBackup(BackupSettings settings, String contents) {
+    return new CommandException(
+        ExitCode.NOT_VERIFIED,
+        ("Nothing was changed. The backup in %s has %s, which is later than any surviving disk: run"
+             + " 'admin restore'. If the backup does not restore, remove the section 'backup' from"
+             + " the configuration for this command.")
+            .formatted(settings.folder(), contents));
   }
 
   private static int bootstrap(ClusterSetup setup, QuorumLossRecovery recovery) throws IOException {

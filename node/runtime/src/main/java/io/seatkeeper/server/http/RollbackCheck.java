@@ -40,7 +40,7 @@ public record RollbackCheck(NodeConfig node, Path backupFolder) {
    * What the backup knows of this node.
    *
    * @param ends by sales log
-   * @param replacedAt when a restore of its cluster was promoted
+   * @param replacedAt when another cluster was last promoted in its cluster's place
    */
   private record Witness(Map<String, Extent> ends, Optional<Instant> replacedAt) {}
 
@@ -125,7 +125,7 @@ public record RollbackCheck(NodeConfig node, Path backupFolder) {
                   backup.endOf(log, directory.identity()).ifPresent(end -> ends.put(log, end));
                 }
               }
-              return new Witness(ends, backup.successorPromotedAt());
+              return new Witness(ends, backup.replacedAfter(0));
             });
     Thread.ofPlatform().name("rollback check").daemon().start(read);
     return read.get(BACKUP_TIMEOUT_SECONDS, TimeUnit.SECONDS);

@@ -93,6 +93,33 @@ class RollbackCheckTest {
   }
 
   @Test
+  void shouldFollowTheLastOfTwoPromotedRestoresOfOneBackup(@TempDir Path disks) throws Exception {
+    Path backup = disks.resolve("backup");
+    DurableFiles.copyTree(root.resolve("backup"), backup);
+    for (String attempt : List.of("first", "second")) {
+      Path data = disks.resolve(attempt);
+      var _ =
+          ClusterRestore.restore(
+              RestorePoint.find(root.resolve("backup"), null),
+              SavedKeys.of(original),
+              data,
+              original.time());
+      TestServer server = original.joinedBy(TestServer.config(data));
+      TestShop.succeeded(server.post("/v1/restore/promotion", "{}"));
+      server.createEvent(attempt);
+      server.server().startBackup(new BackupSettings(backup, 20, BackupSettings.KEEP_MILLIS), "n1");
+      server.closeWithBackup();
+    }
+
+    assertThat(new RollbackCheck(NodeConfig.in(disks.resolve("first")), backup).findLaterHistory())
+        .isPresent();
+    assertThat(new RollbackCheck(NodeConfig.in(disks.resolve("second")), backup).findLaterHistory())
+        .isEmpty();
+    assertThat(RestorePoint.find(backup, null).contentsAtEnd().catalogue().eventByKey("second"))
+        .isNotNull();
+  }
+
+  @Test
   void shouldAcceptAnEmptyDirectory() {
     assertThatNoException().isThrownBy(standalone("new", "backup")::run);
   }
