@@ -97,7 +97,7 @@ class NewerChartTest {
 
       clerk.click("#sell");
 
-      clerk.awaitText("would lose their place (S-D-1)");
+      clerk.awaitText("would be lost (S-D-1)");
       assertThat(clerk.page().url()).endsWith("#/house/sold/sold");
       assertThat(server.get("/v1/events/sold")).contains("\"chartVersion\":1");
     }
