@@ -159,7 +159,7 @@ public final class BackupCopier {
     if (keys.isEmpty() || signedFiles > signedBefore) {
       signedFolders.add(node);
       // These only choose among signed backups, as deleting a subfolder would.
-      for (Path file : ClusterBackupFolder.promotionFiles(node.path)) {
+      for (Path file : ClusterBackupFolder.successionFiles(node.path)) {
         Files.copy(file, Files.createDirectories(target).resolve(node.path.relativize(file)));
       }
     } else {

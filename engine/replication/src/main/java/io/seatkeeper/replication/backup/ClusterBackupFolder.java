@@ -116,14 +116,15 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
 
   /**
    * When another cluster in the same folder was promoted in this one's place: a restore of this
-   * cluster, or a further restore of the one that it came from. One that this cluster has outlived
-   * is an installation of its own, and does not count.
+   * cluster, or a further restore of one that it came from. One that this cluster has outlived is
+   * an installation of its own, and does not count.
    *
    * @param lastWallMillis until when this cluster is known to have run
    */
   public Optional<Instant> replacedAfter(long lastWallMillis) throws IOException {
     Set<String> origins = new HashSet<>(promotions().keySet());
     origins.add(cluster);
+    origins.addAll(StaleBackupCleaner.ancestorsOf(this));
     List<Instant> times = new ArrayList<>();
     for (ClusterBackupFolder other : listIn(Objects.requireNonNull(path.getParent()))) {
       if (!other.cluster.equals(cluster)) {
@@ -136,12 +137,16 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
         .max(Comparator.naturalOrder());
   }
 
-  /** The files in a node's folder that record a promotion. */
-  static List<Path> promotionFiles(Path node) throws IOException {
+  /** The files in a node's folder that say which clusters this one has replaced. */
+  static List<Path> successionFiles(Path node) throws IOException {
     return DurableFiles.list(node).stream()
-        .filter(file -> String.valueOf(file.getFileName()).startsWith(PROMOTED))
+        .filter(file -> isPromotion(file) || file.endsWith(StaleBackupCleaner.LINEAGE))
         .filter(file -> Files.isRegularFile(file) && Files.isReadable(file))
         .toList();
+  }
+
+  private static boolean isPromotion(Path file) {
+    return String.valueOf(file.getFileName()).startsWith(PROMOTED);
   }
 
   /** When this cluster was promoted, by the cluster that it replaced; empty if it replaced none. */
@@ -149,7 +154,8 @@ public record ClusterBackupFolder(Path path, String cluster, long incarnation, i
     Map<String, Instant> times = new HashMap<>();
     // Another installation's subfolder may belong to another user.
     for (Path node : Files.isReadable(path) ? nodeFolders() : List.<Path>of()) {
-      for (Path file : Files.isReadable(node) ? promotionFiles(node) : List.<Path>of()) {
+      List<Path> files = Files.isReadable(node) ? successionFiles(node) : List.of();
+      for (Path file : files.stream().filter(ClusterBackupFolder::isPromotion).toList()) {
         try {
           times.put(
               String.valueOf(file.getFileName()).substring(PROMOTED.length()),

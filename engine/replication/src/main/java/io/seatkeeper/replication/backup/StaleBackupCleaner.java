@@ -29,7 +29,7 @@ final class StaleBackupCleaner {
   private static final long GONE_MILLIS = Duration.ofDays(1).toMillis();
 
   /** In a restored cluster's node folders: its first time, then the clusters that it came from. */
-  private static final String LINEAGE = "replaces";
+  static final String LINEAGE = "replaces";
 
   /** Ends the name of a folder that is being deleted, which no restore may take for a backup. */
   private static final String EXPIRED = ".expired";
@@ -149,6 +149,12 @@ final class StaleBackupCleaner {
       DurableFiles.replace(own.resolve(LINEAGE), text.getBytes(StandardCharsets.UTF_8));
     }
     return lineage;
+  }
+
+  /** The clusters that one came from, directly or not, even if it was never promoted. */
+  static Set<String> ancestorsOf(ClusterBackupFolder folder) throws IOException {
+    Lineage lineage = readLineage(folder);
+    return lineage == null ? Set.of() : lineage.ancestors;
   }
 
   private static @Nullable Lineage readLineage(ClusterBackupFolder folder) throws IOException {

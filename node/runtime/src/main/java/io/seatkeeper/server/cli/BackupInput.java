@@ -333,6 +333,15 @@ final class BackupInput {
                             : ": good up to " + formatTime(millis) + ".")));
   }
 
+  boolean hasSeveralClusters() {
+    try {
+      return RestorePoint.clusterFolders(Objects.requireNonNull(from)).size() > 1;
+    } catch (IOException _) {
+      // Opening the backup reports it.
+      return false;
+    }
+  }
+
   private BackupSource openSource(Path backup, BackupCopier.Report signatures, Reading reading)
       throws IOException, InterruptedException {
     Instant wanted = reading.wanted;

@@ -48,6 +48,13 @@ final class LaterSalesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    // The latest point would be the restored cluster's, long after the sales that were lost.
+    if (after == null && backup.hasSeveralClusters()) {
+      throw new CommandException(
+          ExitCode.BROKEN,
+          "The folder has the backups of several clusters. Add --after, or specify the subfolder of"
+              + " the one that was restored.");
+    }
     return backup.open(
         BackupInput.parseTime(after),
         backup.notContinuousError(ExitCode.BROKEN, "--after"),

@@ -158,6 +158,21 @@ class RestoreCommandsTest {
         .hasMessageContainingAll("is an older copy", "admin restore");
   }
 
+  @Test
+  void shouldDrillThePromotedClusterButAskWhoseLaterSalesToList() throws Exception {
+    startContinuousBackup();
+    server.closeWithBackup();
+    assertThat(restore()).isEqualTo(ExitCode.OK);
+    server = server.joinedBy(TestServer.config(root.resolve("new")));
+    succeeded(server.post("/v1/restore/promotion", "{}"));
+    server.server().startBackup(backupSettings(), "n1");
+    server.closeWithBackup();
+    String from = "--from=" + root.resolve("backup");
+
+    assertThat(run(new RestoreCommand.Drill(), from)).isEqualTo(ExitCode.OK);
+    assertThatThrownBy(() -> run(new LaterSalesCommand(), from)).hasMessageContaining("--after");
+  }
+
   private String receipt(TestShop shop, Opened order) {
     return succeeded(server.get(shop.path("/orders/" + order.order() + "/receipt")))
         .list("receipts")

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("integration")
 class RollbackCheckTest {
@@ -92,8 +94,10 @@ class RollbackCheckTest {
     assertThat(check.findLaterHistory().orElseThrow()).contains("was replaced by a restore");
   }
 
-  @Test
-  void shouldFollowTheLastOfTwoPromotedRestoresOfOneBackup(@TempDir Path disks) throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void shouldFollowTheLastOfTwoRestoresOfOneBackup(boolean promotesBoth, @TempDir Path disks)
+      throws Exception {
     Path backup = disks.resolve("backup");
     DurableFiles.copyTree(root.resolve("backup"), backup);
     for (String attempt : List.of("first", "second")) {
@@ -105,8 +109,10 @@ class RollbackCheckTest {
               data,
               original.time());
       TestServer server = original.joinedBy(TestServer.config(data));
-      TestShop.succeeded(server.post("/v1/restore/promotion", "{}"));
-      server.createEvent(attempt);
+      if (promotesBoth || attempt.equals("second")) {
+        TestShop.succeeded(server.post("/v1/restore/promotion", "{}"));
+        server.createEvent(attempt);
+      }
       server.server().startBackup(new BackupSettings(backup, 20, BackupSettings.KEEP_MILLIS), "n1");
       server.closeWithBackup();
     }
