@@ -164,8 +164,9 @@ class EventChartTest {
         {"name": "Hall", "categories": {"list": [{"key": 1, "label": "Tables"}]}, "subChart": {"tables": [
           {"label": "T1", "categoryKey": 1, "bookAsAWhole": %s, "center": {"x": 0, "y": 0}, "radius": 20,
            "seats": [{"label": "1", "x": 30, "y": 0}, {"label": "2", "x": -30, "y": 0}]}]}}
-        """;
-    succeeded(server.post("/v1/charts/" + chart, drawing.formatted(whole)));
+        """
+            .formatted(whole);
+    succeeded(server.post("/v1/charts/" + chart, drawing));
   }
 
   @ParameterizedTest
