@@ -31,7 +31,6 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges.LaterCapacity;
-import io.seatkeeper.server.api.shop.mails.AbandonedChange;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.problem.ProblemException;
@@ -203,8 +202,7 @@ record PendingEventChanges(
     if (cancellations.find(event.workspace(), event.key()) == null
         && Stream.of(EventChange.values())
             .anyMatch(each -> each.separates(current, decided.later()))) {
-      notifications.retractAbandonedChange(
-          event, new AbandonedChange(event.key(), decided.restored(), decided.later(), current));
+      notifications.retractAbandonedChange(event, decided, current);
     }
   }
 

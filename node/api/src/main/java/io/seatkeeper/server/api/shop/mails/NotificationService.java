@@ -4,6 +4,8 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -290,9 +292,16 @@ public final class NotificationService {
     var _ = queueForEvent(event, CHANGED, edition, _ -> true);
   }
 
-  /** Sends an event's details again if its buyers were told of a change that a restore undid. */
-  public void retractAbandonedChange(EventMetadata event, AbandonedChange change)
+  /**
+   * Sends an event's details again if its buyers were told of a change that a restore undid.
+   *
+   * @param current the event's details after the decisions
+   */
+  public void retractAbandonedChange(EventMetadata event, LaterEventChanges decided, Show current)
       throws InterruptedException {
+    var change =
+        new AbandonedMails.AbandonedChange(
+            event.key(), decided.restored(), decided.later(), current);
     Stream<StoredBuyer> attending =
         buyersOf(event).stream()
             .filter(kept -> findBookedOrder(event, kept.buyer(), CHANGED) != null);
