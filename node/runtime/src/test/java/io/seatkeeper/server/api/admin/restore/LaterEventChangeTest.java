@@ -198,7 +198,7 @@ class LaterEventChangeTest {
         .extracting("reason")
         .singleElement()
         .asString()
-        .contains("gala-2099-05-08", "discard this change");
+        .contains("gala-2099-05-08", "Discard this change");
     assertThat(scene.decide("discard").number("pending")).isZero();
   }
 
