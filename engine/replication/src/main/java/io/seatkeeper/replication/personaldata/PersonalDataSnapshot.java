@@ -27,7 +27,7 @@ final class PersonalDataSnapshot {
   /** An image of the state as it is now, written later. */
   static FrameWriter capture(PersonalDataTable table, Progress progress) {
     byte[] head = encodeHeader(progress, table.size());
-    List<PersonalDataRecord> records = List.copyOf(table.all());
+    List<PersonalDataRecord> records = table.all();
     return sink -> {
       sink.frame(head);
       for (PersonalDataRecord record : records) {

@@ -3,38 +3,51 @@ package io.seatkeeper.replication.personaldata;
 import io.seatkeeper.core.log.ChangeJournal;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** All personal data records, by name and by expiry time. */
 final class PersonalDataTable {
-  private static final Comparator<PersonalDataRecord> BY_END =
-      Comparator.comparingLong(PersonalDataRecord::endsWallMillis)
-          .thenComparing(PersonalDataRecord::name);
-
-  private final TreeMap<Name, PersonalDataRecord> records = new TreeMap<>();
-  private final TreeSet<PersonalDataRecord> ending = new TreeSet<>(BY_END);
-  private final TreeSet<PersonalDataRecord> toReview = new TreeSet<>(BY_END);
+  private final Map<Kind, RecordsOfKind> kinds = new LinkedHashMap<>();
+  private final TreeSet<PersonalDataRecord> ending = new TreeSet<>(PersonalDataTable::compareByEnd);
+  private final TreeSet<PersonalDataRecord> toReview =
+      new TreeSet<>(PersonalDataTable::compareByEnd);
   private final ChangeJournal<Name> journal = new ChangeJournal<>();
+  private int size;
   private long bytes;
   private long hash;
 
-  @Nullable PersonalDataRecord get(Name name) {
-    return records.get(name);
+  private record Kind(String workspace, String name) {}
+
+  /** An event's buyers share their end, so the revision puts each new one last, which is cheap. */
+  private static int compareByEnd(PersonalDataRecord one, PersonalDataRecord other) {
+    int order = Long.compare(one.endsWallMillis(), other.endsWallMillis());
+    order = order == 0 ? Long.compare(one.revision(), other.revision()) : order;
+    return order == 0 ? one.name().compareTo(other.name()) : order;
   }
 
-  void put(PersonalDataRecord record) {
-    Name name = record.name();
-    PersonalDataRecord before = records.put(name, record);
+  @Nullable PersonalDataRecord get(Name name) {
+    RecordsOfKind records = kinds.get(new Kind(name.workspace(), name.kind()));
+    return records == null ? null : records.get(name.key());
+  }
+
+  void put(PersonalDataRecord decoded) {
+    RecordsOfKind records =
+        kinds.computeIfAbsent(
+            new Kind(decoded.workspace(), decoded.kind()),
+            kind -> new RecordsOfKind(kind.workspace, kind.name));
+    PersonalDataRecord record = records.deduplicate(decoded);
+    PersonalDataRecord before = records.put(record);
     if (before != null) {
       subtract(before);
     }
-    journal.add(name);
+    size++;
+    journal.add(record.name());
     if (record.endsWallMillis() != Long.MAX_VALUE) {
       queueOf(record).add(record);
     }
@@ -44,7 +57,8 @@ final class PersonalDataTable {
 
   /** Whether there was one. */
   boolean remove(Name name) {
-    PersonalDataRecord record = records.remove(name);
+    RecordsOfKind records = kinds.get(new Kind(name.workspace(), name.kind()));
+    PersonalDataRecord record = records == null ? null : records.remove(name.key());
     if (record == null) {
       return false;
     }
@@ -55,6 +69,7 @@ final class PersonalDataTable {
 
   private void subtract(PersonalDataRecord record) {
     queueOf(record).remove(record);
+    size--;
     bytes -= record.bytes().length();
     hash -= record.hashTerm();
   }
@@ -91,20 +106,15 @@ final class PersonalDataTable {
 
   /** The records of a kind whose keys begin with a text, by key. */
   List<PersonalDataRecord> withKeyPrefix(String workspace, String kind, String prefix) {
-    List<PersonalDataRecord> found = new ArrayList<>();
-    for (PersonalDataRecord record : records.tailMap(new Name(workspace, kind, prefix)).values()) {
-      if (!record.workspace().equals(workspace)
-          || !record.kind().equals(kind)
-          || !record.key().startsWith(prefix)) {
-        break;
-      }
-      found.add(record);
-    }
-    return found;
+    RecordsOfKind records = kinds.get(new Kind(workspace, kind));
+    return records == null ? List.of() : records.withKeyPrefix(prefix);
   }
 
-  Collection<PersonalDataRecord> all() {
-    return records.values();
+  /** A copy, in no particular order. */
+  List<PersonalDataRecord> all() {
+    List<PersonalDataRecord> all = new ArrayList<>(size);
+    kinds.values().forEach(records -> all.addAll(records.all()));
+    return Collections.unmodifiableList(all);
   }
 
   ChangeJournal<Name> journal() {
@@ -112,7 +122,7 @@ final class PersonalDataTable {
   }
 
   int size() {
-    return records.size();
+    return size;
   }
 
   long totalBytes() {

@@ -28,9 +28,9 @@ public final class PersonalDataView implements StateMachineProgressView {
     return state.table().withKeyPrefix(workspace, kind, prefix);
   }
 
-  /** The records of all workspaces, by name. */
+  /** The records of all workspaces, in no particular order. */
   public List<PersonalDataRecord> all() {
-    return List.copyOf(state.table().all());
+    return state.table().all();
   }
 
   /** The names of the records that were stored, erased or expired after a cursor. */

@@ -183,6 +183,7 @@ public final class GroupFences {
   public List<PersonalDataRecord> recordsOf(String group) {
     return store.read(PersonalDataView::all).stream()
         .filter(record -> group.equals(groupOf(record)))
+        .sorted(Comparator.comparing(PersonalDataRecord::name))
         .toList();
   }
 

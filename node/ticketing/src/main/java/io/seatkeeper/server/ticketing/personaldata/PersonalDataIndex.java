@@ -102,7 +102,9 @@ public final class PersonalDataIndex {
   /** The records of every kind about the person with an email address. */
   public List<PersonalDataRecord> recordsWithAddress(String workspace, String mail) {
     String address = PersonalDataStore.normaliseAddress(mail);
-    return selectRecords(workspace, "by_mail WHERE workspace = ? AND mail = ?", address).stream()
+    return selectRecords(
+            workspace, "by_mail WHERE workspace = ? AND mail = ? ORDER BY kind, key", address)
+        .stream()
         .filter(record -> address.equals(PersonalDataStore.addressOf(record)))
         .toList();
   }

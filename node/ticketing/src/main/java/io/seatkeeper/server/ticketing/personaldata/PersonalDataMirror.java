@@ -12,13 +12,11 @@ import io.seatkeeper.server.text.SearchText;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,10 +27,11 @@ final class PersonalDataMirror implements Mirror {
   private static final String SCHEMA =
       """
       CREATE TABLE records (
-        workspace TEXT, kind TEXT, key TEXT, revision INTEGER, ends_at INTEGER, mail TEXT,
-        event TEXT, unpaid INTEGER, failed_mails INTEGER, failed_at INTEGER,
-        unconfirmed_mail_at INTEGER,
-        PRIMARY KEY (workspace, kind, key)) WITHOUT ROWID;
+        id INTEGER PRIMARY KEY, key_hash INTEGER, workspace TEXT, kind TEXT, key TEXT,
+        revision INTEGER, ends_at INTEGER, mail TEXT, event TEXT, unpaid INTEGER,
+        failed_mails INTEGER, failed_at INTEGER, unconfirmed_mail_at INTEGER);
+      -- Keys are long and random. An index of their hashes is small enough for the page cache.
+      CREATE INDEX records_by_key ON records (key_hash);
       CREATE INDEX by_mail ON records (workspace, mail) WHERE mail IS NOT NULL;
       CREATE INDEX by_event ON records (workspace, event, ends_at) WHERE event IS NOT NULL;
       CREATE INDEX by_revision ON records (workspace, revision, event) WHERE event IS NOT NULL;
@@ -43,10 +42,11 @@ final class PersonalDataMirror implements Mirror {
 
       -- The key is that of an order's buyer, or of a ticket's recipient.
       CREATE TABLE texts (
-        id INTEGER PRIMARY KEY, workspace TEXT, key TEXT, plain TEXT, shortened TEXT,
-        UNIQUE (workspace, key));
+        id INTEGER PRIMARY KEY, key_hash INTEGER, workspace TEXT, key TEXT, plain TEXT,
+        shortened TEXT);
+      CREATE INDEX texts_by_key ON texts (key_hash);
       CREATE VIRTUAL TABLE trigrams USING fts5 (
-        plain, shortened, content = texts, content_rowid = id, columnsize = 0, detail = none,
+        spellings, content = '', columnsize = 0, detail = none,
         tokenize = 'trigram case_sensitive 1');
 
       CREATE TABLE metadata (
@@ -57,8 +57,6 @@ final class PersonalDataMirror implements Mirror {
       CREATE TABLE progress (hash INTEGER, clean_from INTEGER, has_erased INTEGER);
       INSERT INTO progress VALUES (0, 0, FALSE);
       """;
-
-  private static final String ONE_RECORD = " WHERE workspace = ? AND kind = ? AND key = ?";
 
   /** Records read under one lock. */
   private static final int BATCH = 1000;
@@ -84,7 +82,9 @@ final class PersonalDataMirror implements Mirror {
     }
   }
 
-  private record Text(long id, String plain, String shortened) {}
+  private record Row(long id, @Nullable String mail) {}
+
+  private record Text(long id, SearchText text) {}
 
   PersonalDataMirror(PersonalDataLog log) {
     this.log = log;
@@ -136,27 +136,26 @@ final class PersonalDataMirror implements Mirror {
 
   /** The names of rows whose records are gone, then of new and changed records, oldest first. */
   private List<Name> findStaleRows(Sql sql) throws SQLException {
-    List<PersonalDataRecord> records = log.read(PersonalDataView::all);
-    List<Name> sorted = records.stream().map(PersonalDataRecord::name).toList();
+    Map<Name, PersonalDataRecord> missing = new HashMap<>();
+    log.read(PersonalDataView::all).forEach(record -> missing.put(record.name(), record));
     List<Name> names = new ArrayList<>();
-    BitSet indexed = new BitSet();
     sql.scan(
         "SELECT workspace, kind, key, revision FROM records",
         row -> {
           Name name = new Name(row.getString(1), row.getString(2), row.getString(3));
-          int at = Collections.binarySearch(sorted, name);
-          if (at < 0) {
+          PersonalDataRecord record = missing.get(name);
+          if (record == null) {
             names.add(name);
-          } else {
-            indexed.set(at, records.get(at).revision() == row.getLong(4));
+          } else if (record.revision() == row.getLong(4)) {
+            missing.remove(name);
           }
           return true;
         });
-    IntStream.range(0, records.size())
-        .filter(at -> !indexed.get(at))
-        .boxed()
-        .sorted(Comparator.comparingLong(at -> records.get(at).revision()))
-        .forEach(at -> names.add(sorted.get(at)));
+    missing.values().stream()
+        .sorted(
+            Comparator.comparingLong(PersonalDataRecord::revision)
+                .thenComparing(PersonalDataRecord::name))
+        .forEach(record -> names.add(record.name()));
     return names;
   }
 
@@ -164,14 +163,19 @@ final class PersonalDataMirror implements Mirror {
     Name name = current.name;
     PersonalDataRecord record = current.record;
     String mail = record == null ? null : PersonalDataStore.addressOf(record);
-    Object[] key = {name.workspace(), name.kind(), name.key()};
-    for (String before :
+    for (Row before :
         sql.list(
-            "SELECT ifnull(mail, '') FROM records" + ONE_RECORD, row -> row.getString(1), key)) {
-      if (record == null || (!before.isEmpty() && !before.equals(mail))) {
+            "SELECT id, mail FROM records INDEXED BY records_by_key"
+                + " WHERE key_hash = ? AND workspace = ? AND kind = ? AND key = ?",
+            row -> new Row(row.getLong(1), row.getString(2)),
+            name.key().hashCode(),
+            name.workspace(),
+            name.kind(),
+            name.key())) {
+      if (record == null || (before.mail != null && !before.mail.equals(mail))) {
         noteErasure(sql);
       }
-      sql.update("DELETE FROM records" + ONE_RECORD, key);
+      sql.update("DELETE FROM records WHERE id = ?", before.id);
     }
     if (record != null) {
       insert(sql, record, mail);
@@ -224,14 +228,17 @@ final class PersonalDataMirror implements Mirror {
             : null;
     List<BuyerMail> failed = buyer == null ? List.of() : buyer.failedMails();
     sql.update(
-        "INSERT INTO records VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        "INSERT INTO records VALUES (NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+        record.key().hashCode(),
         record.workspace(),
         record.kind(),
         record.key(),
         record.revision(),
         record.endsWallMillis(),
         mail,
-        isAboutOrder(record.kind()) ? PersonalDataStore.subjectOf(record).event() : null,
+        buyer != null
+            ? buyer.event()
+            : isAboutOrder(record.kind()) ? PersonalDataStore.subjectOf(record).event() : null,
         buyer != null && !buyer.bought(),
         failed.size(),
         latestMailMillis(failed),
@@ -265,34 +272,38 @@ final class PersonalDataMirror implements Mirror {
       throws SQLException {
     for (Text before :
         sql.list(
-            "SELECT id, plain, shortened FROM texts WHERE workspace = ? AND key = ?",
-            row -> new Text(row.getLong(1), row.getString(2), row.getString(3)),
+            "SELECT id, plain, shortened FROM texts WHERE key_hash = ? AND workspace = ? AND key ="
+                + " ?",
+            row -> new Text(row.getLong(1), new SearchText(row.getString(2), row.getString(3))),
+            name.key().hashCode(),
             name.workspace(),
             name.key())) {
-      if (text != null && text.plain().equals(before.plain)) {
+      if (text != null && text.equals(before.text)) {
         return;
       }
       noteErasure(sql);
       sql.update(
-          "INSERT INTO trigrams (trigrams, rowid, plain, shortened) VALUES ('delete', ?, ?, ?)",
+          "INSERT INTO trigrams (trigrams, rowid, spellings) VALUES ('delete', ?, ?)",
           before.id,
-          before.plain,
-          before.shortened);
+          spellingsOf(before.text));
       sql.update("DELETE FROM texts WHERE id = ?", before.id);
     }
     if (text != null) {
       long id =
           sql.insert(
-              "INSERT INTO texts VALUES (NULL, ?, ?, ?, ?)",
+              "INSERT INTO texts VALUES (NULL, ?, ?, ?, ?, ?)",
+              name.key().hashCode(),
               name.workspace(),
               name.key(),
               text.plain(),
               text.shortened());
-      sql.update(
-          "INSERT INTO trigrams (rowid, plain, shortened) VALUES (?, ?, ?)",
-          id,
-          text.plain(),
-          text.shortened());
+      sql.update("INSERT INTO trigrams (rowid, spellings) VALUES (?, ?)", id, spellingsOf(text));
     }
+  }
+
+  private static String spellingsOf(SearchText text) {
+    return text.plain().equals(text.shortened())
+        ? text.plain()
+        : text.plain() + " " + text.shortened();
   }
 }

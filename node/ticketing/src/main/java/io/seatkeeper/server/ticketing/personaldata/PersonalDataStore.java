@@ -25,6 +25,7 @@ import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingR
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -277,6 +278,7 @@ public final class PersonalDataStore {
   public List<PersonalDataRecord> allRecords(String workspace) {
     return read(PersonalDataView::all).stream()
         .filter(record -> record.workspace().equals(workspace) && fences.isVisible(record))
+        .sorted(Comparator.comparing(PersonalDataRecord::name))
         .toList();
   }
 

@@ -13,6 +13,7 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.readmodel.Mirror;
 import io.seatkeeper.server.readmodel.Sql;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -163,7 +164,13 @@ final class OrderMirror implements Mirror {
               view ->
                   new Group(view.indexes().hashOfOrders(name), view.indexes().ordersOfGroup(name)));
       sql.update("DELETE FROM orders WHERE shard = ? AND placement_group = ?", shard.name(), name);
-      insert(sql, shard, group.orders);
+      // Most indexes are by the time of the last change, and grow fastest at their end.
+      insert(
+          sql,
+          shard,
+          group.orders.stream()
+              .sorted(Comparator.comparingLong(OrderView::changedWallMillis))
+              .toList());
       storeHash(sql, shard, name, group.hash);
       unreadable.remove(new ShardGroup(shard, name));
     } catch (ArchiveDamagedException _) {

@@ -1,0 +1,67 @@
+package io.seatkeeper.replication.personaldata;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** The records of one kind in one workspace, by key. */
+final class RecordsOfKind {
+  private final String workspace;
+  private final String kind;
+  private final Map<String, PersonalDataRecord> byKey = new LinkedHashMap<>();
+
+  /** Null until the first scan: buyers are only looked up, and a sorted index would slow that. */
+  private @Nullable NavigableSet<String> sortedKeys;
+
+  RecordsOfKind(String workspace, String kind) {
+    this.workspace = workspace;
+    this.kind = kind;
+  }
+
+  /** A copy that shares this object's workspace and kind, so that the heap has them only once. */
+  PersonalDataRecord deduplicate(PersonalDataRecord record) {
+    return new PersonalDataRecord(
+        workspace, kind, record.key(), record.revision(), record.endsWallMillis(), record.bytes());
+  }
+
+  @Nullable PersonalDataRecord get(String key) {
+    return byKey.get(key);
+  }
+
+  /** Stores a record, and returns the one that it replaces, or null. */
+  @Nullable PersonalDataRecord put(PersonalDataRecord record) {
+    PersonalDataRecord before = byKey.put(record.key(), record);
+    if (before == null && sortedKeys != null) {
+      sortedKeys.add(record.key());
+    }
+    return before;
+  }
+
+  @Nullable PersonalDataRecord remove(String key) {
+    if (sortedKeys != null) {
+      sortedKeys.remove(key);
+    }
+    return byKey.remove(key);
+  }
+
+  /** The records whose keys begin with a text, by key. */
+  List<PersonalDataRecord> withKeyPrefix(String prefix) {
+    if (sortedKeys == null) {
+      sortedKeys = new TreeSet<>(byKey.keySet());
+    }
+    return sortedKeys.tailSet(prefix).stream()
+        .takeWhile(key -> key.startsWith(prefix))
+        .map(key -> Objects.requireNonNull(byKey.get(key)))
+        .toList();
+  }
+
+  /** In the order in which their keys were first stored. */
+  Collection<PersonalDataRecord> all() {
+    return byKey.values();
+  }
+}
