@@ -29,6 +29,8 @@ record PlacementCost(List<Long> terms) implements Comparable<PlacementCost> {
         voters.stream().filter(voter -> voter.locality().region().equals(region)).count();
     boolean commitsInRegion = nearLeader >= FailureDomain.majorityOf(log.voters().size());
 
+    // A purchase writes to both logs of such a cluster, which costs least on one node.
+    boolean hasOneShard = topology.logs().stream().filter(Log::hasEvents).count() == 1;
     long shardsLed = 0;
     long logsLed = 0;
     long votes = 0;
@@ -36,7 +38,7 @@ record PlacementCost(List<Long> terms) implements Comparable<PlacementCost> {
       if (!other.name().equals(log.name())) {
         boolean sameLeader = other.leader().equals(log.leader());
         shardsLed += oneIf(sameLeader && other.hasEvents() && log.hasEvents());
-        logsLed += oneIf(sameLeader);
+        logsLed += oneIf(sameLeader != hasOneShard);
         for (String voter : log.voters()) {
           votes += oneIf(other.voters().contains(voter));
         }

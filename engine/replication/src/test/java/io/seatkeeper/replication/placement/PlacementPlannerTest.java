@@ -198,10 +198,10 @@ final class PlacementPlannerTest {
   }
 
   @Test
-  void shouldMoveThePersonalDataLogAwayFromTheOnlyShard() {
-    assertThat(converged(founded(1, "a", "a", "a"), Map.of()).logs())
+  void shouldLeadThePersonalDataLogWhereTheOnlyShardIsLed() {
+    assertThat(converged(founded(1, "a", "b", "c"), Map.of("main", "b")).logs())
         .extracting(Log::leader)
-        .containsExactly("n0", "n1");
+        .containsExactly("n1", "n1");
   }
 
   @Test
