@@ -105,7 +105,7 @@
               <skip>${skipTests}</skip>
               <target>
                 <exec executable="${project.basedir}/../seatkeeper" osfamily="unix">
-                  <arg value="--version" />
+                  <arg value="prepare" />
                 </exec>
               </target>
             </configuration>

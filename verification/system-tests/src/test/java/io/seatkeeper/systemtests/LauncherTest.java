@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs the {@code seatkeeper} script in a project of its own, whose path has a space, with a Maven
@@ -122,6 +124,21 @@ class LauncherTest {
     assertThat(builds()).singleElement().asString().contains("-Dmaven.test.skip=true");
     assertThat(run.err()).doesNotContain("preparing fast starts");
     assertThat(run.out()).doesNotContain("AOTCache").endsWith("<demo>\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--help", "--version", "serve --help", "admin shards", "simulate"})
+  void shouldNotWaitForTheCacheUnlessNodesRun(String command) throws Exception {
+    assertThat(launch("jdk", command.split(" ")).err()).doesNotContain("preparing fast starts");
+  }
+
+  @Test
+  void shouldOnlyMakeTheCacheWhenAskedToPrepare() throws Exception {
+    Run run = launch("jdk", "prepare");
+
+    assertThat(run.err()).containsOnlyOnce("preparing fast starts");
+    assertThat(run.out()).isEmpty();
+    assertThat(run.exitCode()).isZero();
   }
 
   @Test

@@ -37,7 +37,7 @@ class SmallMachineTest {
     if (!Files.exists(JAR)) {
       throw new TestAbortedException(JAR + " is not there: run mvn verify, which packages it");
     }
-    Program.run(List.of(SCRIPT), prepared, "--version").awaitEnd(0, Duration.ofMinutes(3));
+    Program.run(List.of(SCRIPT), prepared, "prepare").awaitEnd(0, Duration.ofMinutes(3));
   }
 
   @ParameterizedTest

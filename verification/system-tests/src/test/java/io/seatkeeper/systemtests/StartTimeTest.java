@@ -58,7 +58,7 @@ class StartTimeTest {
     if (!Files.exists(JAR)) {
       throw new TestAbortedException(JAR + " is not there: run mvn verify, which packages it");
     }
-    Program.run(List.of(SCRIPT.toString()), prepared, "--version").awaitEnd(0);
+    Program.run(List.of(SCRIPT.toString()), prepared, "prepare").awaitEnd(0);
   }
 
   @AfterEach
