@@ -17,6 +17,7 @@ import io.seatkeeper.replication.entry.LogClock;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.snapshot.SnapshotPacing;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.AppliedShard;
 import io.seatkeeper.replication.state.CurrentAuditLogs;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
@@ -178,6 +180,10 @@ public final class Replica {
 
   public RaftGroupDirectory directory() {
     return directory;
+  }
+
+  public void setSnapshotPacing(Supplier<SnapshotPacing> pacing) {
+    snapshots.setPacing(pacing);
   }
 
   /** Retains entries that are not backed up yet, as long as the disk has space. */

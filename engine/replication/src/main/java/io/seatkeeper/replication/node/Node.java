@@ -37,6 +37,7 @@ import io.seatkeeper.replication.raft.MemberNetwork;
 import io.seatkeeper.replication.raft.PeerTls;
 import io.seatkeeper.replication.raft.RaftMetric;
 import io.seatkeeper.replication.raft.RaftNode;
+import io.seatkeeper.replication.snapshot.SnapshotPacing;
 import io.seatkeeper.replication.state.ReplicatedState;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
 import io.seatkeeper.replication.storage.DataDirectory;
@@ -48,6 +49,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.ClientId;
@@ -73,6 +75,8 @@ public final class Node implements AutoCloseable {
   private final @Nullable Stop lastStop;
   private final PersonalDataLog personalData;
   private final NodeLifecycle lifecycle;
+  private final AtomicReference<SnapshotPacing> snapshotPacing =
+      new AtomicReference<>(SnapshotPacing.NONE);
 
   private Node(
       NodeConfig config,
@@ -99,7 +103,10 @@ public final class Node implements AutoCloseable {
             directory,
             files -> {
               ReplicatedState.Factory state = NodeLogs.stateFactoryOf(files.group(), states);
-              return new Replica(files, identity, config, state, clientId, peers, traces, health);
+              Replica replica =
+                  new Replica(files, identity, config, state, clientId, peers, traces, health);
+              replica.setSnapshotPacing(snapshotPacing::get);
+              return replica;
             });
     Supplier<List<Replica>> replicas = logs::all;
     health.onFailure(this::abortRequests);
@@ -286,6 +293,11 @@ public final class Node implements AutoCloseable {
 
   public Shard shard(String name) {
     return replica(name).shard();
+  }
+
+  /** Replaces what paces the snapshots of all logs, including those that are added later. */
+  public void setSnapshotPacing(SnapshotPacing pacing) {
+    snapshotPacing.set(pacing);
   }
 
   public PersonalDataLog personalData() {

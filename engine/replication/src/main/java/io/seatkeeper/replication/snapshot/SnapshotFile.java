@@ -2,17 +2,20 @@ package io.seatkeeper.replication.snapshot;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.seatkeeper.replication.storage.DurableFiles;
 import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.zip.CRC32C;
@@ -47,7 +50,7 @@ public final class SnapshotFile {
             StandardOpenOption.TRUNCATE_EXISTING,
             StandardOpenOption.WRITE)) {
       Writer writer = new Writer(channel);
-      writer.put(ByteBuffer.wrap(MAGIC));
+      writer.out.write(MAGIC);
       content.writeTo(writer);
       writer.finish();
       channel.force(true);
@@ -68,12 +71,14 @@ public final class SnapshotFile {
   }
 
   private static final class Writer implements FrameWriter.Sink {
-    private final FileChannel channel;
     private final MessageDigest digest = sha256();
-    private final ByteBuffer head = ByteBuffer.allocate(8);
+    private final DataOutputStream out;
+    private final DigestOutputStream digesting;
 
+    /** Personal data has a small frame for each record, which must not cost a system call. */
     Writer(FileChannel channel) {
-      this.channel = channel;
+      this.digesting = new DigestOutputStream(Channels.newOutputStream(channel), digest);
+      this.out = new DataOutputStream(new BufferedOutputStream(digesting, BUFFER_BYTES));
     }
 
     @Override
@@ -81,20 +86,16 @@ public final class SnapshotFile {
       if (bytes.length > MAX_FRAME_BYTES) {
         throw new IllegalArgumentException("a frame of " + bytes.length + " bytes");
       }
-      head.clear().putInt(bytes.length).putInt(crc(bytes, bytes.length)).flip();
-      put(head);
-      put(ByteBuffer.wrap(bytes));
-    }
-
-    void put(ByteBuffer bytes) throws IOException {
-      digest.update(bytes.duplicate());
-      DurableFiles.writeFully(channel, bytes);
+      out.writeInt(bytes.length);
+      out.writeInt(crc(bytes, bytes.length));
+      out.write(bytes);
     }
 
     void finish() throws IOException {
-      head.clear().putInt(-1).flip();
-      put(head);
-      DurableFiles.writeFully(channel, ByteBuffer.wrap(digest.digest()));
+      out.writeInt(-1);
+      out.flush();
+      digesting.on(false);
+      digesting.write(digest.digest());
     }
   }
 

@@ -5,7 +5,9 @@ import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.ShardObserver;
 import io.seatkeeper.replication.audit.AuditHead;
 import io.seatkeeper.replication.audit.ShardAuditLogs;
+import io.seatkeeper.replication.snapshot.FrameWriter;
 import io.seatkeeper.replication.snapshot.SnapshotId;
+import io.seatkeeper.replication.snapshot.SnapshotPacing;
 import io.seatkeeper.replication.snapshot.SnapshotStore;
 import io.seatkeeper.replication.state.AppliedShard.Image;
 import io.seatkeeper.replication.storage.StopReason;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -32,6 +35,9 @@ public final class SnapshotScheduler implements AutoCloseable {
 
   private static final long MAX_SYNC_SECONDS = 60;
 
+  /** Bounds the log that a restart during a rush has to replay. */
+  private static final double MAX_RUSH_FACTOR = 2;
+
   private final SnapshotStore store;
   private final SnapshotContents contents;
   private final Upkeep upkeep;
@@ -46,6 +52,16 @@ public final class SnapshotScheduler implements AutoCloseable {
   private long purgedIndex;
   private volatile ShardObserver observer = ShardObserver.NONE;
   private volatile @Nullable LogRetentionHold hold;
+  private volatile Supplier<SnapshotPacing> pacing = () -> SnapshotPacing.NONE;
+
+  /** Whether somebody waits for the snapshot that is being written. */
+  private volatile boolean awaited;
+
+  /**
+   * How much longer the log may grow during a rush. All replicas apply the same entries, so without
+   * a random factor they would all write their snapshots at once.
+   */
+  private final double rushFactor = ThreadLocalRandom.current().nextDouble(1, MAX_RUSH_FACTOR);
 
   public SnapshotScheduler(
       SnapshotStore store,
@@ -74,6 +90,10 @@ public final class SnapshotScheduler implements AutoCloseable {
     observer = other;
   }
 
+  public void setPacing(Supplier<SnapshotPacing> current) {
+    pacing = current;
+  }
+
   /** Retains more of the log than the snapshots need. */
   public void setRetentionHold(LogRetentionHold other) {
     hold = other;
@@ -100,13 +120,11 @@ public final class SnapshotScheduler implements AutoCloseable {
    * @return the index up to which the log may be purged now; -1 for nothing new
    */
   long snapshotIfDue(AppliedShard applied) {
-    boolean due =
-        requested
-            || upkeep.isSnapshotDue(
-                applied.index() - capturedIndex, bytesSinceCapture, store.newestBytes());
+    boolean due = requested || hasLogGrown(applied.index() - capturedIndex);
     Thread writing = writer;
     if (due && (writing == null || !writing.isAlive()) && !health.isBroken()) {
       Image image = applied.captureImage();
+      awaited = requested;
       requested = false;
       capturedIndex = image.after().index();
       bytesSinceCapture = 0;
@@ -124,12 +142,28 @@ public final class SnapshotScheduler implements AutoCloseable {
     return purgeable;
   }
 
-  /** Replaces the state by the newest snapshot's; null when there is none. */
-  public SnapshotContents.@Nullable RestoredState reload(AppliedShard applied) throws IOException {
+  private boolean hasLogGrown(long entries) {
+    long newestBytes = store.newestBytes();
+    return upkeep.isSnapshotDue(entries, bytesSinceCapture, newestBytes)
+        && (!pacing.get().isRush()
+            || upkeep.isSnapshotDue(
+                (long) (entries / rushFactor),
+                (long) (bytesSinceCapture / rushFactor),
+                newestBytes));
+  }
+
+  /** Ends the pauses of a snapshot that is being written, and waits for it. */
+  private void awaitWriter() {
+    awaited = true;
     Thread writing = writer;
     if (writing != null) {
       Threads.join(writing);
     }
+  }
+
+  /** Replaces the state by the newest snapshot's; null when there is none. */
+  public SnapshotContents.@Nullable RestoredState reload(AppliedShard applied) throws IOException {
+    awaitWriter();
     SnapshotId newest = store.newest();
     if (newest == null) {
       return null;
@@ -146,18 +180,12 @@ public final class SnapshotScheduler implements AutoCloseable {
   /** Verifies a snapshot that was fetched from another node, and waits for one being written. */
   public void verify(SnapshotId fetched) throws IOException {
     contents.verify(store.incomingFile(), fetched);
-    Thread writing = writer;
-    if (writing != null) {
-      Threads.join(writing);
-    }
+    awaitWriter();
   }
 
   /** Writes a snapshot of the state as it is now, unless the newest one is of it already. */
   public void writeNow(AppliedShard applied) {
-    Thread writing = writer;
-    if (writing != null) {
-      Threads.join(writing);
-    }
+    awaitWriter();
     Image image = applied.captureImage();
     SnapshotId newest = store.newest();
     if (newest == null || image.after().index() > newest.index()) {
@@ -169,7 +197,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     long started = time.nanos();
     Path file = store.file(image.after());
     try {
-      contents.write(store, image, auditHeads.get(MAX_SYNC_SECONDS, TimeUnit.SECONDS));
+      writePaced(image, auditHeads.get(MAX_SYNC_SECONDS, TimeUnit.SECONDS));
       long nanos = time.nanos() - started;
       observer.snapshotWritten(nanos);
       LOGGER
@@ -198,12 +226,24 @@ public final class SnapshotScheduler implements AutoCloseable {
     }
   }
 
+  private void writePaced(Image image, List<AuditHead> auditHeads) throws IOException {
+    try (SnapshotPacing.Pauses pauses = pacing.get().begin(() -> awaited || requested)) {
+      FrameWriter paced =
+          sink ->
+              image
+                  .content()
+                  .writeTo(
+                      frame -> {
+                        sink.frame(frame);
+                        pauses.checkpoint();
+                      });
+      contents.write(store, new Image(image.after(), paced), auditHeads);
+    }
+  }
+
   /** Waits for a snapshot that is being written. */
   @Override
   public void close() {
-    Thread writing = writer;
-    if (writing != null) {
-      Threads.join(writing);
-    }
+    awaitWriter();
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.scheduling;
 
+import io.seatkeeper.replication.snapshot.SnapshotPacing;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.metrics.MetricRegistry;
 import java.time.Duration;
@@ -26,6 +27,9 @@ public final class BackgroundBudget {
   /** Less than a client or a load balancer waits for a report. */
   public static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
+  /** Until a snapshot is written, a restart has to replay the log from the one before. */
+  private static final Duration MAX_SNAPSHOT_PAUSE = Duration.ofMinutes(1);
+
   /** Each kind of work gets one part in this many of the processors' time. */
   private static final int PARTS = 20;
 
@@ -39,6 +43,7 @@ public final class BackgroundBudget {
 
   private final TimeSource time;
   private final int processors;
+  private final BooleanSupplier hasSpareProcessor;
   private final Duration window;
   private final MetricRegistry metrics;
   private long windowNanos;
@@ -47,11 +52,21 @@ public final class BackgroundBudget {
   private volatile long rushUntilNanos;
 
   public BackgroundBudget(TimeSource time, MetricRegistry metrics) {
-    this(time, Runtime.getRuntime().availableProcessors(), WINDOW, metrics);
+    this(
+        time,
+        Runtime.getRuntime().availableProcessors(),
+        new SpareProcessor(time),
+        WINDOW,
+        metrics);
   }
 
   public BackgroundBudget(
-      TimeSource time, int processors, Duration window, MetricRegistry metrics) {
+      TimeSource time,
+      int processors,
+      BooleanSupplier hasSpareProcessor,
+      Duration window,
+      MetricRegistry metrics) {
+    this.hasSpareProcessor = hasSpareProcessor;
     this.window = window;
     this.time = time;
     this.processors = processors;
@@ -112,6 +127,22 @@ public final class BackgroundBudget {
         "kind",
         kind);
     return share;
+  }
+
+  /** Gives the snapshots of all logs one share. */
+  public SnapshotPacing newSnapshotPacing() {
+    Share share = newShare("log-snapshot");
+    return new SnapshotPacing() {
+      @Override
+      public boolean isRush() {
+        return share.isLimited();
+      }
+
+      @Override
+      public Pauses begin(BooleanSupplier urgent) {
+        return share.beginSliced(MAX_SNAPSHOT_PAUSE, urgent);
+      }
+    };
   }
 
   /** Each piece of work is followed by a pause in proportion to the time that it took. */
@@ -183,7 +214,17 @@ public final class BackgroundBudget {
      * @param urgent ends a pause while it is true
      */
     public SlicedWork beginSliced(Duration maxPause, BooleanSupplier urgent) {
-      return new SlicedWork(this, maxPause, urgent);
+      return new SlicedWork(this, maxPause, urgent, () -> true);
+    }
+
+    /**
+     * Like {@link #beginSliced}, for work that may never be needed. During a rush it only begins
+     * and continues while there is a processor to spare.
+     */
+    public SlicedWork beginPostponable(Duration maxPause, BooleanSupplier urgent) {
+      SlicedWork work = new SlicedWork(this, maxPause, urgent, hasSpareProcessor);
+      work.pause();
+      return work;
     }
 
     private synchronized void chargeSince(long beganNanos) {
@@ -198,39 +239,48 @@ public final class BackgroundBudget {
   }
 
   /** Long work that is charged slice by slice. For one thread. */
-  public final class SlicedWork implements AutoCloseable {
+  public final class SlicedWork implements SnapshotPacing.Pauses {
     private final Share share;
     private final BooleanSupplier urgent;
+    private final BooleanSupplier mayRun;
     private long pauseLeftNanos;
     private long beganNanos = time.nanos();
 
-    private SlicedWork(Share share, Duration maxPause, BooleanSupplier urgent) {
+    private SlicedWork(
+        Share share, Duration maxPause, BooleanSupplier urgent, BooleanSupplier mayRun) {
       this.share = share;
+      this.mayRun = mayRun;
       this.urgent = urgent;
       this.pauseLeftNanos = maxPause.toNanos();
     }
 
     /** May block, so the caller must hold no lock. An interrupt ends the pause and stays set. */
+    @Override
     public void checkpoint() {
-      long nowNanos = time.nanos();
-      if (nowNanos - beganNanos < SLICE_NANOS) {
-        return;
+      if (time.nanos() - beganNanos >= SLICE_NANOS) {
+        share.chargeSince(beganNanos);
+        pause();
       }
-      share.chargeSince(beganNanos);
+    }
+
+    private void pause() {
+      long nowNanos = time.nanos();
+      long limitNanos = nowNanos + pauseLeftNanos;
+      long owedUntilNanos = share.pausedUntilNanos;
       try {
-        pause(nowNanos + Math.min(share.pausedUntilNanos - nowNanos, pauseLeftNanos));
+        while (isRush() && !urgent.getAsBoolean()) {
+          long untilNanos = mayRun.getAsBoolean() ? owedUntilNanos : limitNanos;
+          long leftNanos = Math.min(untilNanos - time.nanos(), limitNanos - time.nanos());
+          if (leftNanos <= 0) {
+            break;
+          }
+          time.sleep(Duration.ofNanos(Math.min(leftNanos, POLL_NANOS)));
+        }
       } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
       beganNanos = time.nanos();
       pauseLeftNanos -= beganNanos - nowNanos;
-    }
-
-    private void pause(long untilNanos) throws InterruptedException {
-      long leftNanos;
-      while (isRush() && !urgent.getAsBoolean() && (leftNanos = untilNanos - time.nanos()) > 0) {
-        time.sleep(Duration.ofNanos(Math.min(leftNanos, POLL_NANOS)));
-      }
     }
 
     @Override

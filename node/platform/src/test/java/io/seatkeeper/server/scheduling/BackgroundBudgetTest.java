@@ -9,6 +9,7 @@ import io.seatkeeper.server.scheduling.BackgroundBudget.SlicedWork;
 import io.seatkeeper.testsupport.Until;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -19,9 +20,11 @@ class BackgroundBudgetTest {
   private final AdjustableTime time = new AdjustableTime();
   @AutoClose private final MetricRegistry metrics = new MetricRegistry(time);
 
+  private final AtomicBoolean spare = new AtomicBoolean();
+
   /** Injected time keeps running, so the tests' rush must outlast a stalled machine. */
   private final BackgroundBudget budget =
-      new BackgroundBudget(time, PROCESSORS, Duration.ofHours(1), metrics);
+      new BackgroundBudget(time, PROCESSORS, spare::get, Duration.ofHours(1), metrics);
 
   private final Share mail = budget.newShare("mail");
 
@@ -145,6 +148,42 @@ class BackgroundBudgetTest {
     time.advance(BackgroundBudget.MAX_PAUSE);
 
     assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
+  }
+
+  @Test
+  void shouldPostponeWorkInARushUntilAProcessorIsSpare() throws Exception {
+    Thread thread = postponedWork();
+
+    spare.set(true);
+
+    assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
+  }
+
+  @Test
+  void shouldPostponeWorkAtMostForItsLimit() throws Exception {
+    Thread thread = postponedWork();
+
+    time.advance(Duration.ofMinutes(10));
+
+    assertThat(thread.join(Duration.ofSeconds(30))).isTrue();
+  }
+
+  @Test
+  void shouldNotPostponeWorkWithoutARush() {
+    long beganNanos = time.nanos();
+
+    mail.beginPostponable(Duration.ofMinutes(10), () -> false).close();
+
+    assertThat(Duration.ofNanos(time.nanos() - beganNanos)).isLessThan(Duration.ofMinutes(10));
+  }
+
+  private Thread postponedWork() {
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+    Thread thread =
+        Thread.ofPlatform()
+            .start(() -> mail.beginPostponable(Duration.ofMinutes(10), () -> false).close());
+    Until.holds("it is postponed", () -> thread.getState() == Thread.State.TIMED_WAITING);
+    return thread;
   }
 
   private void work(Share share, Duration duration) {

@@ -56,8 +56,8 @@ public final class Database {
   /** Keeps a defective query from causing one rebuild after another. */
   private static final Duration TRUST_AFTER_REBUILD = Duration.ofHours(1);
 
-  /** Bounds the lag during a long rush, which the next query has to make up. */
-  private static final Duration MAX_REFRESH_PAUSE = Duration.ofMinutes(1);
+  /** Even an endless rush must not keep erased data in the file. */
+  private static final Duration MAX_REFRESH_PAUSE = Duration.ofMinutes(30);
 
   private static final int RETRY_SECONDS = 5;
   private static final int PRIMARY_CODE_MASK = 0xFF;
@@ -148,7 +148,7 @@ public final class Database {
 
   private void catchUpAndCommit(BackgroundBudget.Share budget) {
     try (SlicedWork work =
-        budget.beginSliced(MAX_REFRESH_PAUSE, () -> closed || queries.get() > 0)) {
+        budget.beginPostponable(MAX_REFRESH_PAUSE, () -> closed || queries.get() > 0)) {
       runWithRecovery(_ -> true, true, work::checkpoint);
     } catch (CancellationException _) {
       LOG.debug("The node stopped while updating the read model {}", name);

@@ -23,7 +23,7 @@ class DatabaseTest {
   private final AdjustableTime time = new AdjustableTime();
   private final MetricRegistry metrics = new MetricRegistry(time);
   private final BackgroundBudget budget =
-      new BackgroundBudget(time, 2, Duration.ofHours(1), metrics);
+      new BackgroundBudget(time, 2, () -> true, Duration.ofHours(1), metrics);
   private final CompletableFuture<Thread> indexer = new CompletableFuture<>();
   private volatile int written;
   private Database database;

@@ -84,6 +84,7 @@ public record ApiContext(
     EventDirectory events = new EventDirectory(shards, pageSale);
     BackgroundBudget background = new BackgroundBudget(scheduler.time(), metrics);
     node.placement().ifPresent(placement -> placement.pauseDuringRush(background::hadRushWithin));
+    node.setSnapshotPacing(background.newSnapshotPacing());
     ReadModel readModel =
         new ReadModel(
             dataDirectory,

@@ -47,8 +47,11 @@ public final class OrderNotificationTask implements AutoCloseable {
   /** An order that changed earlier gets no automatic email: it predates the mail server's setup. */
   private static final long LOOKBACK_MILLIS = Duration.ofDays(1).toMillis();
 
-  /** Above this backlog, all recently changed orders are rescanned instead. */
-  private static final int MAX_BACKLOG = 100_000;
+  /**
+   * Above this backlog, all recently changed orders are rescanned instead. A change takes about 40
+   * bytes here, a small part of what its order takes in the state.
+   */
+  private static final int MAX_BACKLOG = 4_000_000;
 
   private final TimeSource time;
   private final Queue<CellMove> resumedGroups = new ConcurrentLinkedQueue<>();
@@ -181,9 +184,11 @@ public final class OrderNotificationTask implements AutoCloseable {
 
   /** Later changes wait for the next round, so that a rush does not keep emails from being sent. */
   private void checkChangedOrders() throws InterruptedException {
-    // Every node stores a queued email, which can wait for as long as the email would.
-    int kept = outboxSender.listing().isBackloggedInRush() ? MAX_BACKLOG / 2 : 0;
-    for (int left = count.get() - kept; left > 0; left -= NotificationService.BATCH) {
+    int changes = count.get();
+    for (int checked = 0;
+        checked < changes
+            && (count.get() > MAX_BACKLOG / 2 || outboxSender.listing().wantsMore(checked));
+        checked += NotificationService.BATCH) {
       List<ChangedOrder> batch = changedOrders.stream().limit(NotificationService.BATCH).toList();
       queueDueMails(
           batch.stream().distinct().flatMap(changed -> findOrder(changed).stream()).toList());

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /** The queued emails in their sending order, and their metrics. One thread refreshes it. */
 final class OutboxListing {
   private static final int BACKLOG = 100;
+  private static final int MAX_RUSH_CHANGES = 1_000;
 
   /** A longer queue is listed less often: 20,000 emails every five seconds. */
   private static final long NANOS_PER_MAIL = Duration.ofMillis(1).toNanos() / 4;
@@ -110,13 +111,21 @@ final class OutboxListing {
     return oldest == 0 ? 0 : Math.max(0, (time.millis() - oldest) / 1000);
   }
 
-  /** Whether a rush leaves more urgent emails waiting than will be sent soon. */
-  boolean isBackloggedInRush() {
-    return budget.isLimited()
-        && undispatched.stream()
-                .limit(BACKLOG)
-                .filter(mail -> priorityOf(mail.mail().kind()) == 0 && !backoff.isDeferred(mail))
-                .count()
-            == BACKLOG;
+  /**
+   * Whether more changed orders should have their emails queued now. Every node stores a queued
+   * email, so during a rush only as many are queued as will be sent soon.
+   *
+   * @param checked the changes that this round has already checked
+   */
+  boolean wantsMore(int checked) {
+    return !budget.isLimited() || (checked < MAX_RUSH_CHANGES && !isBacklogged());
+  }
+
+  private boolean isBacklogged() {
+    return undispatched.stream()
+            .limit(BACKLOG)
+            .filter(mail -> priorityOf(mail.mail().kind()) == 0 && !backoff.isDeferred(mail))
+            .count()
+        == BACKLOG;
   }
 }

@@ -18,7 +18,7 @@ class OutboxListingTest {
   @AutoClose private final MetricRegistry metrics = new MetricRegistry(time);
   private final MailBackoff backoff = new MailBackoff(time);
   private final BackgroundBudget budget =
-      new BackgroundBudget(time, 2, Duration.ofHours(1), metrics);
+      new BackgroundBudget(time, 2, () -> true, Duration.ofHours(1), metrics);
   private final OutboxListing listing = new OutboxListing(backoff, budget.newShare("mail"), time);
 
   @Test
@@ -46,14 +46,14 @@ class OutboxListingTest {
   }
 
   @Test
-  void shouldReportABacklogOnlyDuringARush() {
+  void shouldWantNoMoreEmailsWithABacklogInARush() {
     listing.refresh(
         IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
-    assertThat(listing.isBackloggedInRush()).isFalse();
+    assertThat(listing.wantsMore(0)).isTrue();
 
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
-    assertThat(listing.isBackloggedInRush()).isTrue();
+    assertThat(listing.wantsMore(0)).isFalse();
   }
 
   @Test
@@ -62,7 +62,17 @@ class OutboxListingTest {
         IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.REMINDER, age)));
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
-    assertThat(listing.isBackloggedInRush()).isFalse();
+    assertThat(listing.wantsMore(0)).isTrue();
+  }
+
+  @Test
+  void shouldRefillOnlyALittleDuringARush() {
+    assertThat(listing.wantsMore(50_000)).isTrue();
+
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    assertThat(listing.wantsMore(0)).isTrue();
+    assertThat(listing.wantsMore(50_000)).isFalse();
   }
 
   private Waiting queued(String kind, int hoursAgo) {
