@@ -15,6 +15,7 @@ import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.purchase.OpeningBenchCommand;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
+import io.seatkeeper.testbed.purchase.RushBenchCommand;
 import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
 import io.seatkeeper.testbed.purchase.TourBenchCommand;
 import io.seatkeeper.testbed.report.ReportCommand;
@@ -50,6 +51,7 @@ import picocli.CommandLine.Spec;
       PurchaseBenchCommand.class,
       OpeningBenchCommand.class,
       ReportCommand.class,
+      RushBenchCommand.class,
       ScaleBenchCommand.class,
       TourBenchCommand.class,
       WatchersBenchCommand.class,

@@ -14,15 +14,21 @@ import java.util.stream.Stream;
 
 /** Linux statistics for the threads of a set of processes at one moment. Empty on other systems. */
 public final class ThreadStatistics {
+  private static final Figures NONE = new Figures("", 0, 0);
+  private static final String NAME = "Name:";
   private static final String WAITS = "voluntary_ctxt_switches:";
 
   private final Map<Path, Figures> threads = new HashMap<>();
 
   /**
-   * @param compilingNanos CPU time, if the thread is one of a JVM's compilers
+   * @param name as Linux has it: its first 15 characters
    * @param switches how often it gave up the processor to wait
    */
-  private record Figures(long compilingNanos, long switches) {}
+  private record Figures(String name, long cpuNanos, long switches) {
+    long compilingNanos() {
+      return name.contains(" CompilerThre") ? cpuNanos : 0;
+    }
+  }
 
   public ThreadStatistics(List<Long> pids) {
     for (long pid : pids) {
@@ -42,9 +48,9 @@ public final class ThreadStatistics {
               .filter(line -> line.startsWith(WAITS))
               .mapToLong(line -> Long.parseLong(line.substring(WAITS.length()).strip()))
               .sum();
-      boolean compiles = status.stream().limit(1).anyMatch(name -> name.contains(" CompilerThre"));
-      String nanos = compiles ? Files.readString(thread.resolve("schedstat")) : "0";
-      threads.put(thread, new Figures(Long.parseLong(nanos.split(" ", 2)[0]), switches));
+      String name = status.getFirst().substring(NAME.length()).strip();
+      String nanos = Files.readString(thread.resolve("schedstat")).split(" ", 2)[0];
+      threads.put(thread, new Figures(name, Long.parseLong(nanos), switches));
     } catch (IOException _) {
       // The thread has ended.
     }
@@ -60,13 +66,34 @@ public final class ThreadStatistics {
     return sumIncreaseSince(before, Figures::switches);
   }
 
+  /**
+   * The CPU time in nanoseconds by thread name, without its numbers. Excludes threads that have
+   * exited meanwhile.
+   */
+  public Map<String, Long> cpuByNameSince(ThreadStatistics before) {
+    Map<String, Long> nanos = new HashMap<>();
+    threads.forEach(
+        (thread, now) ->
+            nanos.merge(
+                groupOf(now.name),
+                now.cpuNanos - before.threads.getOrDefault(thread, NONE).cpuNanos,
+                Long::sum));
+    return nanos;
+  }
+
+  /** The Raft library begins its threads' names with the node's id, which fills the whole name. */
+  private static String groupOf(String name) {
+    return name.matches("\\p{XDigit}{8}-.*")
+        ? "raft and engine"
+        : name.replaceAll("[-#\\d ]+$", "");
+  }
+
   private long sumIncreaseSince(ThreadStatistics before, ToLongFunction<Figures> figure) {
-    Figures none = new Figures(0, 0);
     return threads.entrySet().stream()
         .mapToLong(
             thread ->
                 figure.applyAsLong(thread.getValue())
-                    - figure.applyAsLong(before.threads.getOrDefault(thread.getKey(), none)))
+                    - figure.applyAsLong(before.threads.getOrDefault(thread.getKey(), NONE)))
         .sum();
   }
 }

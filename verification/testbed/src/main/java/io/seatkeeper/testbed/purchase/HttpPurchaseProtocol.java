@@ -125,7 +125,7 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
 
   private static String buyerJson(Purchase purchase) {
     return ("\"name\":\"" + NAMES.get((int) (purchase.number % NAMES.size())))
-        + ("\",\"mail\":\"buyer." + purchase.number + "@example.org\",\"language\":\"en\"}");
+        + ("\",\"mail\":\"" + purchase.mail() + "\",\"language\":\"en\"}");
   }
 
   @Override

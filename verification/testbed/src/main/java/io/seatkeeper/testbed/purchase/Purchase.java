@@ -47,4 +47,8 @@ final class Purchase {
     this.firstSeat = 2 * pair;
     this.secondSeat = 2 * pair + 1;
   }
+
+  String mail() {
+    return "buyer." + number + "@example.org";
+  }
 }

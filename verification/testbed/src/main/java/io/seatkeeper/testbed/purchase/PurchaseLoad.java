@@ -28,6 +28,7 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
   private List<PurchaseStep> steps = List.of();
   private Map<PurchaseStep, Histogram> micros = Map.of();
   private long progressNanos;
+  private Runnable onFinished = () -> {};
 
   PurchaseLoad(PurchaseTarget target, int clients) throws IOException {
     this(
@@ -76,6 +77,11 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
     return micros;
   }
 
+  /** Sets what runs on the load's thread whenever a purchase has taken its last step. */
+  void setFinishedListener(Runnable listener) {
+    onFinished = listener;
+  }
+
   private void startNext() {
     if (unstarted.hasNext()) {
       start(unstarted.next(), 0);
@@ -114,6 +120,7 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
     if (purchase.step + 1 < steps.size()) {
       start(purchase, purchase.step + 1);
     } else {
+      onFinished.run();
       startNext();
     }
   }

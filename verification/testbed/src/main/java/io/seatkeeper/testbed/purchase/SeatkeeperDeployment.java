@@ -28,6 +28,7 @@ import java.util.stream.LongStream;
 /** Nodes with default settings, a mail server and a webhook for {@code order.paid}. */
 final class SeatkeeperDeployment implements Deployment {
   private static final String CHART = "house";
+  private static final Duration MAX_INDEXING = Duration.ofMinutes(10);
 
   private final LocalCluster cluster;
   private final Path folder;
@@ -175,6 +176,26 @@ final class SeatkeeperDeployment implements Deployment {
   String read(URI node, String path) throws IOException, OnSaleException, InterruptedException {
     try (EventSetup setup = new EventSetup(node, cluster.secretKey())) {
       return setup.read(path);
+    }
+  }
+
+  /** Searches for a purchase's buyer as the box office does, until the search index answers. */
+  void findBuyer(Purchase purchase) throws IOException, OnSaleException, InterruptedException {
+    JsonObject search = new JsonObject().put("text", purchase.mail());
+    long deadlineNanos = System.nanoTime() + MAX_INDEXING.toNanos();
+    try (EventSetup setup = openSetup()) {
+      while (true) {
+        try {
+          if (setup.create("/v1/people/search", search).encode().contains(purchase.order)) {
+            return;
+          }
+          throw new IOException("The search did not find " + purchase.mail() + ".");
+        } catch (OnSaleException e) {
+          if (System.nanoTime() - deadlineNanos > 0) {
+            throw e;
+          }
+        }
+      }
     }
   }
 
