@@ -99,6 +99,7 @@
     <teavm.version>0.16.0</teavm.version>
     <vertx.version>5.2.5</vertx.version>
     <vertx-mail.version>5.2.3</vertx-mail.version>
+    <vertx-pg.version>5.2.3</vertx-pg.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <acme4j.version>4.0.0</acme4j.version>
     <jagged.version>1.0.0</jagged.version>
@@ -408,6 +409,18 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-mail-client</artifactId>
         <version>${vertx-mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-pg-client</artifactId>
+        <version>${vertx-pg.version}</version>
+        <exclusions>
+          <!-- The benchmarks' own PostgreSQL servers ask for no password. -->
+          <exclusion>
+            <groupId>com.ongres.scram</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.shredzone.acme4j</groupId>

@@ -75,6 +75,18 @@ class PurchaseBenchTest {
   }
 
   @Test
+  void shouldMakeTheSamePurchasesWithPgbench() throws Exception {
+    RequiredProgram.postgres().path();
+    try (Program bench =
+        Program.start(folder, "bench", "pgbench", "--purchases=100", "--turns=1")) {
+      bench.awaitEnd(0, Duration.ofMinutes(3));
+      assertThat(bench.output())
+          .containsPattern("own" + NUMBER.repeat(3))
+          .containsPattern("pgbench" + NUMBER.repeat(3));
+    }
+  }
+
+  @Test
   void shouldCompareAScheduledSalesFirstPurchasesWithLaterOnes() throws Exception {
     try (Program bench =
         Program.start(

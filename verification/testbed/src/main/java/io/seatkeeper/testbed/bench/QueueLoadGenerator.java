@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.seatkeeper.testbed.driver.ClosedLoopDriver;
 import io.seatkeeper.testbed.driver.ProcessorTime;
+import io.seatkeeper.testbed.driver.SocketTransport;
 import io.seatkeeper.testbed.load.PaddedNumber;
 import io.seatkeeper.testbed.load.RawHttpResponse;
 import java.io.IOException;
@@ -59,7 +60,13 @@ final class QueueLoadGenerator
     join = toDirectBuffer(head + body);
     slipAt = head.length() + body.indexOf('A');
     driver =
-        new ClosedLoopDriver<>("the server", List.of(address), joiners, _ -> {}, response, this);
+        new ClosedLoopDriver<>(
+            "the server",
+            List.of(address),
+            joiners,
+            new SocketTransport(response),
+            this::encodeRequest,
+            this);
     for (int number = 0; number < joiners; number++) {
       people.add(new Client());
     }
@@ -105,8 +112,7 @@ final class QueueLoadGenerator
     lastResponse = response.receivedBytes();
   }
 
-  @Override
-  public ByteBuffer encodeRequest(Client client) {
+  private ByteBuffer encodeRequest(Client client) {
     client.askedNanos = System.nanoTime();
     if (!joining) {
       return poll.rewind();

@@ -14,6 +14,7 @@ import io.seatkeeper.testbed.bench.WatchersBenchCommand;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.purchase.OpeningBenchCommand;
+import io.seatkeeper.testbed.purchase.PgbenchCommand;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
 import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
 import io.seatkeeper.testbed.purchase.TourBenchCommand;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Spec;
       OverloadBenchCommand.class,
       ComparisonBenchCommand.class,
       PurchaseBenchCommand.class,
+      PgbenchCommand.class,
       OpeningBenchCommand.class,
       ReportCommand.class,
       ScaleBenchCommand.class,

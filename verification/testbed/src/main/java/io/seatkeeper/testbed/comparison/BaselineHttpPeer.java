@@ -65,11 +65,13 @@ public final class BaselineHttpPeer extends VerticleBase {
     vertx
         .deployVerticle(
             () -> new BaselineHttpPeer(port, handlers), new DeploymentOptions().setInstances(loops))
-        .onFailure(
-            failure -> {
-              System.err.println(failure);
-              System.exit(1);
-            });
+        .onFailure(BaselineHttpPeer::exit);
+  }
+
+  /** Ends the peer's process, which fails the benchmark. */
+  public static void exit(Throwable failure) {
+    System.err.println(failure);
+    System.exit(1);
   }
 
   @Override

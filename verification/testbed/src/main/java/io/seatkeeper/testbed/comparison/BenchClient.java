@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.comparison;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 
 /** A benchmark client that repeats one workload, one request at a time. */
@@ -10,7 +9,6 @@ final class BenchClient {
 
   private final long number;
   private final BenchWorkload workload;
-  private final BenchProtocol benchProtocol;
   private final SplittableRandom random;
   private Step step = Step.HOLD;
   private int firstSeat;
@@ -27,10 +25,9 @@ final class BenchClient {
   }
 
   /** The number must be positive, and unique among the system's clients. */
-  BenchClient(long number, BenchWorkload workload, BenchProtocol benchProtocol) {
+  BenchClient(long number, BenchWorkload workload) {
     this.number = number;
     this.workload = workload;
-    this.benchProtocol = benchProtocol;
     this.random = new SplittableRandom(number);
   }
 
@@ -63,12 +60,12 @@ final class BenchClient {
     return step == Step.RELEASE;
   }
 
-  ByteBuffer nextRequest() {
+  <R> R nextRequest(BenchProtocol<R> benchProtocol) {
     if (workload == BenchWorkload.ECHO) {
       return benchProtocol.encodePing();
     }
     if (holdToken.length == 0) {
-      ByteBuffer first = benchProtocol.encodeTokenRequest();
+      R first = benchProtocol.encodeTokenRequest();
       if (first != null) {
         step = Step.ENTER;
         return first;
@@ -91,7 +88,7 @@ final class BenchClient {
    *
    * @throws IOException if the response is unexpected
    */
-  boolean handleResponse() throws IOException {
+  boolean handleResponse(BenchProtocol<?> benchProtocol) throws IOException {
     if (benchProtocol.isOverloaded()) {
       return false;
     }

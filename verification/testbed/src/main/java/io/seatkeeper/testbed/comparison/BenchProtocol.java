@@ -1,25 +1,20 @@
 package io.seatkeeper.testbed.comparison;
 
-import io.seatkeeper.testbed.driver.ResponseParser;
+import io.seatkeeper.testbed.driver.Transport;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The client protocol of a benchmarked system: encodes requests and interprets the last response.
  * Single-threaded; each request must be sent before the next is encoded.
+ *
+ * @param <R> a request
  */
-interface BenchProtocol {
-  ResponseParser parser();
-
-  /** Prepares a new connection, which is still blocking. */
-  default void handshake(SocketChannel channel) throws IOException {
-    // Most protocols begin with the first request.
-  }
+interface BenchProtocol<R> {
+  Transport<R> transport();
 
   /** Returns the request that each client sends first, once; null for none. */
-  default @Nullable ByteBuffer encodeTokenRequest() {
+  default @Nullable R encodeTokenRequest() {
     return null;
   }
 
@@ -27,14 +22,14 @@ interface BenchProtocol {
     throw new IllegalStateException("nobody has to enter");
   }
 
-  ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient);
+  R encodeHold(BenchVenueLayout layout, BenchClient benchClient);
 
-  ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient);
+  R encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient);
 
-  ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient);
+  R encodeRelease(BenchVenueLayout layout, BenchClient benchClient);
 
   /** Encodes a request that costs the system almost nothing. */
-  ByteBuffer encodePing();
+  R encodePing();
 
   /** Whether the request was shed without effect. */
   default boolean isOverloaded() {

@@ -96,7 +96,7 @@ record BenchmarkedSeatkeeper(
   }
 
   @Override
-  public BenchProtocol newProtocol() {
+  public BenchProtocol<?> newProtocol() {
     return new SeatkeeperBenchProtocol(addresses().getFirst(), secretKey);
   }
 

@@ -16,7 +16,7 @@ record BenchmarkedServer(
     BenchmarkedSystemKind kind,
     List<AttachedProcess> servers,
     InetSocketAddress address,
-    Supplier<BenchProtocol> protocols,
+    Supplier<BenchProtocol<?>> protocols,
     int maxConnections)
     implements BenchmarkedSystem {
 
@@ -26,7 +26,7 @@ record BenchmarkedServer(
   }
 
   @Override
-  public BenchProtocol newProtocol() {
+  public BenchProtocol<?> newProtocol() {
     return protocols.get();
   }
 

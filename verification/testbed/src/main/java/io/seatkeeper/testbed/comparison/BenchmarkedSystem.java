@@ -10,7 +10,7 @@ interface BenchmarkedSystem {
   List<InetSocketAddress> addresses();
 
   /** Returns a protocol instance for one thread. */
-  BenchProtocol newProtocol();
+  BenchProtocol<?> newProtocol();
 
   int connectionCount(int clients);
 

@@ -3,7 +3,6 @@ package io.seatkeeper.testbed.comparison;
 import io.seatkeeper.testbed.driver.ClosedLoopDriver;
 import io.seatkeeper.testbed.driver.ProcessorTime;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +19,7 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
   /** Not measured: the time until all clients are active. */
   private static final long RAMP_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  private final BenchProtocol protocol;
+  private final BenchProtocol<?> protocol;
   private final ClosedLoopDriver<BenchClient> driver;
   private final Deque<BenchClient> idle = new ArrayDeque<>();
 
@@ -33,17 +32,18 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
 
   record Window(ClosedLoopDriver.Measurement load, LogEntryCost entry) {}
 
-  private ComparisonLoadGenerator(BenchmarkedSystem system, int clients, double perSecond)
+  private <R> ComparisonLoadGenerator(
+      BenchmarkedSystem system, BenchProtocol<R> protocol, int clients, double perSecond)
       throws IOException {
-    this.protocol = system.newProtocol();
+    this.protocol = protocol;
     this.perSecond = perSecond;
     this.driver =
         new ClosedLoopDriver<>(
             system.kind().toString(),
             system.addresses(),
             system.connectionCount(clients),
-            protocol::handshake,
-            protocol.parser(),
+            protocol.transport(),
+            client -> client.nextRequest(protocol),
             this);
   }
 
@@ -56,10 +56,11 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
       long seconds,
       double perSecond)
       throws IOException, InterruptedException {
-    ComparisonLoadGenerator generator = new ComparisonLoadGenerator(system, clients, perSecond);
+    ComparisonLoadGenerator generator =
+        new ComparisonLoadGenerator(system, system.newProtocol(), clients, perSecond);
     try (ClosedLoopDriver<BenchClient> _ = generator.driver) {
       for (int client = 0; client < clients; client++) {
-        generator.idle.add(new BenchClient(firstNumber + client, workload, generator.protocol));
+        generator.idle.add(new BenchClient(firstNumber + client, workload));
       }
       return generator.run(system, seconds);
     }
@@ -105,14 +106,9 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
   }
 
   @Override
-  public ByteBuffer encodeRequest(BenchClient client) {
-    return client.nextRequest();
-  }
-
-  @Override
   public void onResponse(BenchClient client) throws IOException {
     long nowNanos = System.nanoTime();
-    if (!client.handleResponse()) {
+    if (!client.handleResponse(protocol)) {
       // The retry counts towards the same request's latency.
       driver.enqueue(client);
       return;

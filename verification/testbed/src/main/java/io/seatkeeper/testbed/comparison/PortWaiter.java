@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.comparison;
 
 import io.seatkeeper.server.cli.ProcessSupervisor;
-import io.seatkeeper.testbed.driver.NonBlockingConnectionPool.Handshake;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -13,6 +12,12 @@ public final class PortWaiter {
   private static final long POLL_MILLIS = 50;
 
   private PortWaiter() {}
+
+  /** Throws unless the server that has accepted a connection is ready. */
+  @FunctionalInterface
+  public interface Handshake {
+    void perform(SocketChannel channel) throws IOException;
+  }
 
   /**
    * Waits until the handshake succeeds.

@@ -1,37 +1,29 @@
 package io.seatkeeper.testbed.comparison;
 
-import static io.seatkeeper.testbed.comparison.PostgresWire.BIGINT;
-import static io.seatkeeper.testbed.comparison.PostgresWire.INT;
-
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.comparison.PostgresWire.Statement;
-import io.seatkeeper.testbed.driver.ResponseParser;
+import io.seatkeeper.testbed.comparison.PostgresTransport.Transaction;
+import io.seatkeeper.testbed.driver.Transport;
+import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
-import java.util.Collection;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /** Holds and releases in PostgreSQL, with one table of seats per venue. */
-final class PostgresBenchProtocol implements BenchProtocol {
-  private static final Statement PING = new Statement("look", "SELECT 1");
+final class PostgresBenchProtocol implements BenchProtocol<Transaction> {
+  private static final Transaction PING = new Transaction("SELECT 1", Tuple.tuple());
 
-  private final PostgresWire wire = new PostgresWire();
+  private final PostgresTransport transport = new PostgresTransport();
 
-  private final Map<BenchVenueLayout, Statement> holds = new EnumMap<>(BenchVenueLayout.class);
-  private final Map<BenchVenueLayout, Statement> bestHolds = new EnumMap<>(BenchVenueLayout.class);
-  private final Map<BenchVenueLayout, Statement> releases = new EnumMap<>(BenchVenueLayout.class);
+  private final Map<BenchVenueLayout, String> holds = new EnumMap<>(BenchVenueLayout.class);
+  private final Map<BenchVenueLayout, String> bestHolds = new EnumMap<>(BenchVenueLayout.class);
+  private final Map<BenchVenueLayout, String> releases = new EnumMap<>(BenchVenueLayout.class);
 
   PostgresBenchProtocol() {
     for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-      holds.put(layout, new Statement("hold_" + layout.key(), holdSql(layout), INT, INT, BIGINT));
-      bestHolds.put(layout, new Statement("best_" + layout.key(), holdBestSql(layout), BIGINT));
-      releases.put(
-          layout, new Statement("release_" + layout.key(), releaseSql(layout), INT, INT, BIGINT));
+      holds.put(layout, holdSql(layout));
+      bestHolds.put(layout, holdBestSql(layout));
+      releases.put(layout, releaseSql(layout));
     }
   }
 
@@ -99,50 +91,43 @@ final class PostgresBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public void handshake(SocketChannel channel) throws IOException {
-    wire.handshake(
-        channel,
-        Stream.of(holds.values(), bestHolds.values(), releases.values(), List.of(PING))
-            .flatMap(Collection::stream)
-            .toList());
+  public Transport<Transaction> transport() {
+    return transport;
   }
 
   @Override
-  public ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient) {
+  public Transaction encodeHold(BenchVenueLayout layout, BenchClient benchClient) {
     return encodeForSeats(Objects.requireNonNull(holds.get(layout)), benchClient);
   }
 
   @Override
-  public ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient) {
+  public Transaction encodeRelease(BenchVenueLayout layout, BenchClient benchClient) {
     return encodeForSeats(Objects.requireNonNull(releases.get(layout)), benchClient);
   }
 
   @Override
-  public ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient) {
-    return wire.execute(Objects.requireNonNull(bestHolds.get(layout)), benchClient.number());
+  public Transaction encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient) {
+    return new Transaction(
+        Objects.requireNonNull(bestHolds.get(layout)), Tuple.of(benchClient.number()));
   }
 
   @Override
-  public ByteBuffer encodePing() {
-    return wire.execute(PING);
+  public Transaction encodePing() {
+    return PING;
   }
 
-  private ByteBuffer encodeForSeats(Statement statement, BenchClient client) {
-    return wire.execute(statement, client.firstSeat(), client.secondSeat(), client.number());
-  }
-
-  @Override
-  public ResponseParser parser() {
-    return wire;
+  private Transaction encodeForSeats(String sql, BenchClient client) {
+    return new Transaction(sql, Tuple.of(client.firstSeat(), client.secondSeat(), client.number()));
   }
 
   @Override
   public boolean isGranted() throws IOException {
-    return wire.affectedRows();
+    return transport.affectedRows();
   }
 
   @Override
   public void readBestSeats(BenchClient benchClient) throws IOException {
-    benchClient.assignSeats(wire.intAtRow(0), wire.intAtRow(1));
+    int[] seats = transport.twoSeats();
+    benchClient.assignSeats(seats[0], seats[1]);
   }
 }

@@ -10,7 +10,6 @@ import io.seatkeeper.testbed.cluster.TemporaryFolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +33,9 @@ public record PostgresServer(
   private static final Path DEBIANS = Path.of("/usr/lib/postgresql");
 
   /** PostgreSQL refuses to run as root; then it runs as the user that its package makes. */
-  private static final String USER = "postgres";
+  static final String USER = "postgres";
+
+  static final String DATABASE = "postgres";
 
   private static final String LOG = ".log";
 
@@ -64,12 +65,12 @@ public record PostgresServer(
           List.of(
               programs.resolve("initdb").toString(),
               "--pgdata=" + data,
-              "--username=" + PostgresWire.USER,
+              "--username=" + USER,
               "--auth=trust",
               "--encoding=UTF8",
               "--locale=C"));
       runSetupCommand(
-          folder.path(), schema, user, List.of(postgres, "--single", "-D", data, "postgres"));
+          folder.path(), schema, user, List.of(postgres, "--single", "-D", data, DATABASE));
       for (int standby = 1; standby <= standbys; standby++) {
         runSetupCommand(folder.path(), "", user, List.of("cp", "-a", data, data + standby));
         runSetupCommand(
@@ -81,7 +82,7 @@ public record PostgresServer(
       int port = FreePort.any();
       String quorum = standbys == 0 ? "" : "ANY 1 (*)";
       servers.add(serve(server, data, port, "synchronous_standby_names=" + quorum));
-      String primary = "host=127.0.0.1 port=%d user=%s".formatted(port, PostgresWire.USER);
+      String primary = "host=127.0.0.1 port=%d user=%s".formatted(port, USER);
       for (int standby = 1; standby <= standbys; standby++) {
         servers.add(serve(server, data + standby, FreePort.any(), "primary_conninfo=" + primary));
       }
@@ -108,7 +109,7 @@ public record PostgresServer(
         "PostgreSQL",
         process,
         loopbackAddress(port),
-        channel -> new PostgresWire().handshake(channel, List.of()));
+        _ -> PostgresTransport.query(port, "SELECT 1"));
     return process;
   }
 
@@ -187,15 +188,14 @@ public record PostgresServer(
     }
   }
 
+  /** Names the primary's database for PostgreSQL's own programs. */
+  public String uri() {
+    return "postgresql://%s@127.0.0.1:%s/%s".formatted(USER, address.getPort(), DATABASE);
+  }
+
   /** Runs a statement on a new connection, and returns its first value, if any. */
   public String query(String sql) throws IOException {
-    try (SocketChannel channel = SocketChannel.open(address)) {
-      PostgresWire wire = new PostgresWire();
-      PostgresWire.Statement statement = new PostgresWire.Statement("query", sql);
-      wire.handshake(channel, List.of(statement));
-      wire.call(channel, wire.executeText(statement, List.of()));
-      return wire.firstText();
-    }
+    return PostgresTransport.query(address.getPort(), sql);
   }
 
   @Override

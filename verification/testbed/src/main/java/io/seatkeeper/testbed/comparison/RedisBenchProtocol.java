@@ -3,12 +3,14 @@ package io.seatkeeper.testbed.comparison;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.seatkeeper.testbed.driver.ResponseParser;
+import io.seatkeeper.testbed.driver.SocketTransport;
+import io.seatkeeper.testbed.driver.Transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** The Redis protocol, with the scripts of a shop that stores its seats in Redis. */
-final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
+final class RedisBenchProtocol implements BenchProtocol<ByteBuffer>, ResponseParser {
   /** One key per seat, which expires with the hold. */
   static final String HOLD =
       "if redis.call('EXISTS', KEYS[1], KEYS[2]) > 0 then return 0 end "
@@ -152,7 +154,7 @@ final class RedisBenchProtocol implements BenchProtocol, ResponseParser {
   }
 
   @Override
-  public ResponseParser parser() {
-    return this;
+  public Transport<ByteBuffer> transport() {
+    return new SocketTransport(this);
   }
 }

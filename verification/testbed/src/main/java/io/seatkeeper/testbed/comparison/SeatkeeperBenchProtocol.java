@@ -2,7 +2,8 @@ package io.seatkeeper.testbed.comparison;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.seatkeeper.testbed.driver.ResponseParser;
+import io.seatkeeper.testbed.driver.SocketTransport;
+import io.seatkeeper.testbed.driver.Transport;
 import io.seatkeeper.testbed.load.PaddedNumber;
 import io.seatkeeper.testbed.load.RawHttpResponse;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Seatkeeper's API, as a shop's server uses it. */
-final class SeatkeeperBenchProtocol implements BenchProtocol {
+final class SeatkeeperBenchProtocol implements BenchProtocol<ByteBuffer> {
   private static final int MAX_BYTES = 8 * 1024;
   private static final int NUMBER_DIGITS = 10;
   private static final int LENGTH_DIGITS = 4;
@@ -142,8 +143,8 @@ final class SeatkeeperBenchProtocol implements BenchProtocol {
   }
 
   @Override
-  public ResponseParser parser() {
-    return response;
+  public Transport<ByteBuffer> transport() {
+    return new SocketTransport(response);
   }
 
   @Override

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class ClosedLoopDriver<C>
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final String serverName;
   private final Workload<C> workload;
-  private final NonBlockingConnectionPool<C> pool;
+  private final Transport.Connections<C> pool;
   private final Deque<C> queued = new ArrayDeque<>();
   private final Histogram micros = new Histogram(MAX_LATENCY_MICROS, 3);
   private boolean measuring;
@@ -36,9 +36,7 @@ public final class ClosedLoopDriver<C>
 
   /** The behaviour of the clients. */
   public interface Workload<C> {
-    ByteBuffer encodeRequest(C client);
-
-    /** Handles the parser's current response. An exception ends the run. */
+    /** Handles the transport's current response. An exception ends the run. */
     void onResponse(C client) throws IOException;
 
     /** Queues the clients that are due. Called before each poll of a timed run. */
@@ -55,7 +53,7 @@ public final class ClosedLoopDriver<C>
    *
    * @param serverMicros the servers' CPU time per request, which other programs on the machine
    *     affect less than the other figures
-   * @param loadMicros the calling thread's CPU time per request
+   * @param loadMicros the load generator's CPU time per request
    */
   public record Measurement(
       double perSecond,
@@ -65,23 +63,17 @@ public final class ClosedLoopDriver<C>
       double loadMicros) {}
 
   /** Opens the connections, spread over the addresses. */
-  public ClosedLoopDriver(
+  public <R> ClosedLoopDriver(
       String serverName,
       List<InetSocketAddress> addresses,
       int connections,
-      NonBlockingConnectionPool.Handshake greeting,
-      ResponseParser parser,
+      Transport<R> transport,
+      Function<C, R> requests,
       Workload<C> workload)
       throws IOException {
     this.serverName = serverName;
     this.workload = workload;
-    this.pool = new NonBlockingConnectionPool<>(addresses, greeting, parser, this);
-    try {
-      pool.open(connections);
-    } catch (IOException e) {
-      pool.close();
-      throw e;
-    }
+    this.pool = transport.open(addresses, connections, requests, this);
   }
 
   public void enqueue(C client) {
@@ -94,7 +86,7 @@ public final class ClosedLoopDriver<C>
 
   /** Bypasses the queue. A connection must be idle. */
   public void sendNow(C client) {
-    pool.send(client, workload.encodeRequest(client));
+    pool.send(client);
   }
 
   public void sendQueued() {
@@ -104,10 +96,10 @@ public final class ClosedLoopDriver<C>
   }
 
   public boolean hasPendingRequests() {
-    return !queued.isEmpty() || pool.busyCount() > 0;
+    return !queued.isEmpty() || pool.anyBusy();
   }
 
-  /** Sends queued requests and handles responses, waiting up to a millisecond for one. */
+  /** Sends queued requests and handles responses, waiting briefly for one. */
   public void poll() throws IOException {
     sendQueued();
     pool.poll();
@@ -127,13 +119,13 @@ public final class ClosedLoopDriver<C>
   public Measurement measure(long seconds, ProcessorTime serverTime) throws IOException {
     micros.reset();
     serverTime.begin();
-    long loadNanos = threads.getCurrentThreadCpuTime();
+    long loadNanos = loadCpuNanos();
     measuring = true;
     long startNanos = System.nanoTime();
     runUntil(startNanos + TimeUnit.SECONDS.toNanos(seconds));
     measuring = false;
     double elapsedNanos = System.nanoTime() - startNanos;
-    loadNanos = threads.getCurrentThreadCpuTime() - loadNanos;
+    loadNanos = loadCpuNanos() - loadNanos;
     double serverNanos = serverTime.sinceBegin().toNanos();
     long requests = micros.getTotalCount();
     return new Measurement(
@@ -142,6 +134,10 @@ public final class ClosedLoopDriver<C>
         micros.getValueAtPercentile(99) / 1000.0,
         serverNanos / 1000 / Math.max(1, requests),
         loadNanos / 1000.0 / Math.max(1, requests));
+  }
+
+  private long loadCpuNanos() {
+    return threads.getCurrentThreadCpuTime() + pool.cpuNanos();
   }
 
   /** The latencies of the latest window, in microseconds. */

@@ -28,13 +28,11 @@ final class NonBlockingConnection<P> implements AutoCloseable {
   }
 
   /** Connects, and has a selector tell when a response comes: the connection is its attachment. */
-  static <P> NonBlockingConnection<P> open(
-      InetSocketAddress to, NonBlockingConnectionPool.Handshake greeting, Selector selector)
+  static <P> NonBlockingConnection<P> open(InetSocketAddress to, Selector selector)
       throws IOException {
     SocketChannel channel = SocketChannel.open(to);
     try {
       channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-      greeting.perform(channel);
       channel.configureBlocking(false);
       NonBlockingConnection<P> connection = new NonBlockingConnection<>(channel);
       channel.register(selector, SelectionKey.OP_READ, connection);

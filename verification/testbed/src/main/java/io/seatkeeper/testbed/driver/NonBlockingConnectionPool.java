@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -20,7 +19,6 @@ import java.util.Set;
  */
 public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   private final List<InetSocketAddress> addresses;
-  private final Handshake greeting;
   private final Selector selector;
   private final ResponseParser parser;
   private final Listener<P> listener;
@@ -28,12 +26,6 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   private final Set<NonBlockingConnection<P>> broken = new LinkedHashSet<>();
   private int opened;
   private int count;
-
-  /** Prepares a new connection. It may block. */
-  @FunctionalInterface
-  public interface Handshake {
-    void perform(SocketChannel channel) throws IOException;
-  }
 
   public interface Listener<P> {
     /**
@@ -49,18 +41,14 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
 
   public NonBlockingConnectionPool(
       InetSocketAddress address, ResponseParser parser, Listener<P> listener) throws IOException {
-    this(List.of(address), _ -> {}, parser, listener);
+    this(List.of(address), parser, listener);
   }
 
   /** Creates a pool whose connections go to the addresses in turn. */
   public NonBlockingConnectionPool(
-      List<InetSocketAddress> addresses,
-      Handshake greeting,
-      ResponseParser parser,
-      Listener<P> listener)
+      List<InetSocketAddress> addresses, ResponseParser parser, Listener<P> listener)
       throws IOException {
     this.addresses = List.copyOf(addresses);
-    this.greeting = greeting;
     this.parser = parser;
     this.listener = listener;
     this.selector = Selector.open();
@@ -74,8 +62,7 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   }
 
   private NonBlockingConnection<P> openOne() throws IOException {
-    return NonBlockingConnection.open(
-        addresses.get(opened++ % addresses.size()), greeting, selector);
+    return NonBlockingConnection.open(addresses.get(opened++ % addresses.size()), selector);
   }
 
   public boolean anyIdle() {

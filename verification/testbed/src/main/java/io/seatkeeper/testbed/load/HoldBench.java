@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.testbed.driver.ClosedLoopDriver;
 import io.seatkeeper.testbed.driver.ProcessorTime;
+import io.seatkeeper.testbed.driver.SocketTransport;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -171,8 +172,8 @@ public final class HoldBench {
               "the node",
               reachable.stream().map(NodeEndpointHealth::address).toList(),
               options.connections(),
-              _ -> {},
-              response,
+              new SocketTransport(response),
+              this::encodeRequest,
               this);
     }
 
@@ -193,8 +194,7 @@ public final class HoldBench {
       }
     }
 
-    @Override
-    public ByteBuffer encodeRequest(Client client) {
+    private ByteBuffer encodeRequest(Client client) {
       client.sentNanos = System.nanoTime();
       String body = client.holding ? client.release : client.hold;
       return ByteBuffer.wrap(

@@ -3,17 +3,17 @@ package io.seatkeeper.testbed.purchase;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
-import io.seatkeeper.testbed.driver.ResponseParser;
+import io.seatkeeper.testbed.driver.SocketTransport;
+import io.seatkeeper.testbed.driver.Transport;
 import io.seatkeeper.testbed.load.RawHttpResponse;
 import io.seatkeeper.testbed.thinservice.ThinService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.util.List;
 
 /** The requests of a buyer's browser: with the public key, and paying with the test card. */
-final class HttpPurchaseProtocol implements PurchaseProtocol {
+final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
   private static final int ACCEPTED = 202;
   private static final int REDIRECTION = 300;
   private static final int UNAVAILABLE = 503;
@@ -46,13 +46,8 @@ final class HttpPurchaseProtocol implements PurchaseProtocol {
   }
 
   @Override
-  public ResponseParser parser() {
-    return response;
-  }
-
-  @Override
-  public void handshake(SocketChannel channel) {
-    // HTTP begins with the first request.
+  public Transport<ByteBuffer> transport() {
+    return new SocketTransport(response);
   }
 
   @Override

@@ -68,9 +68,7 @@ final class PostgresDeployment implements Deployment {
 
   @Override
   public List<PurchaseStep> stepsUpToPayment() {
-    return service != null
-        ? PurchaseStep.TWO_REQUESTS
-        : PurchaseStep.FIVE_REQUESTS.stream().filter(step -> step != PurchaseStep.TOKEN).toList();
+    return service != null ? PurchaseStep.TWO_REQUESTS : PostgresPurchaseProtocol.STEPS;
   }
 
   @Override

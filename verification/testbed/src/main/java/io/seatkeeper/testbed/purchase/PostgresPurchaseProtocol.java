@@ -1,26 +1,25 @@
 package io.seatkeeper.testbed.purchase;
 
-import static io.seatkeeper.testbed.comparison.PostgresWire.BIGINT;
-
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
-import io.seatkeeper.testbed.comparison.PostgresWire;
-import io.seatkeeper.testbed.comparison.PostgresWire.Statement;
-import io.seatkeeper.testbed.driver.ResponseParser;
+import io.seatkeeper.testbed.comparison.PostgresTransport;
+import io.seatkeeper.testbed.comparison.PostgresTransport.Transaction;
+import io.seatkeeper.testbed.driver.Transport;
 import io.seatkeeper.testbed.thinservice.ShopDatabase;
+import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A purchase as PostgreSQL transactions, each a single prepared statement. As in Seatkeeper, a
  * payment is committed twice: before and after the capture. There is no hold token to fetch.
  */
-final class PostgresPurchaseProtocol implements PurchaseProtocol {
+final class PostgresPurchaseProtocol implements PurchaseProtocol<Transaction> {
+  static final List<PurchaseStep> STEPS =
+      PurchaseStep.FIVE_REQUESTS.stream().filter(step -> step != PurchaseStep.TOKEN).toList();
 
   private static final Statement HOLD =
-      statement(
-          "hold",
+      Statement.of(
           """
           WITH free AS MATERIALIZED (
             SELECT seat FROM seats WHERE seat IN ($2, $3) AND NOT sold
@@ -31,8 +30,7 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
 
   /** Nobody waits for seats that somebody else is about to get. */
   private static final Statement HOLD_BEST =
-      statement(
-          "hold_best",
+      Statement.of(
           """
           UPDATE ranked_seats SET holder = $1, held_until = now() + interval '15 minutes'
           WHERE seat = ANY (ARRAY(
@@ -46,16 +44,14 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
   private static final Statement ORDER_BEST = order(ShopDatabase.RANKED_SEATS);
 
   private static final Statement BUYER =
-      statement(
-          "buyer",
+      Statement.of(
           "INSERT INTO buyers VALUES ($1, 'Anna Keller', 'buyer.' || $1 || '@example.org', 'en')");
 
   private static final Statement CONFIRM = confirm(ShopDatabase.SEATS);
   private static final Statement CONFIRM_BEST = confirm(ShopDatabase.RANKED_SEATS);
 
   private static final Statement CAPTURE =
-      statement(
-          "capture",
+      Statement.of(
           """
           WITH paid AS (
             UPDATE orders SET state = 'captured', changed = now()
@@ -63,11 +59,10 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
           INSERT INTO outbox SELECT id, now() FROM paid
           """);
 
-  private final PostgresWire wire = new PostgresWire();
+  private final PostgresTransport transport = new PostgresTransport();
 
   private static Statement order(String table) {
-    return statement(
-        "order_" + table,
+    return Statement.of(
         """
         WITH lines AS (
           INSERT INTO order_lines SELECT $1, seat, price FROM %s
@@ -80,8 +75,7 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
   }
 
   private static Statement confirm(String table) {
-    return statement(
-        "confirm_" + table,
+    return Statement.of(
         """
         WITH sold AS (
           UPDATE %s SET sold = true
@@ -92,24 +86,27 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
             .formatted(table));
   }
 
-  private static Statement statement(String name, String sql) {
-    return new Statement(name, sql, BIGINT, BIGINT, BIGINT);
+  /** Takes the first of the purchase's number, its first seat and its second seat. */
+  private record Statement(String sql, int parameters) {
+    /** The driver leaves the parameters' types to the server, which cannot infer all of them. */
+    static Statement of(String sql) {
+      int parameters = sql.contains("$3") ? 3 : sql.contains("$2") ? 2 : 1;
+      return new Statement(sql.replaceAll("\\$\\d", "$0::bigint"), parameters);
+    }
+  }
+
+  /** The transactions of a purchase of chosen seats, in their order. */
+  static List<String> chosenSeatsSql() {
+    return Stream.of(HOLD, ORDER, BUYER, CONFIRM, CAPTURE).map(Statement::sql).toList();
   }
 
   @Override
-  public ResponseParser parser() {
-    return wire;
+  public Transport<Transaction> transport() {
+    return transport;
   }
 
   @Override
-  public void handshake(SocketChannel channel) throws IOException {
-    wire.handshake(
-        channel,
-        List.of(HOLD, HOLD_BEST, ORDER, ORDER_BEST, BUYER, CONFIRM, CONFIRM_BEST, CAPTURE));
-  }
-
-  @Override
-  public ByteBuffer encodeRequest(PurchaseStep step, Purchase purchase) {
+  public Transaction encodeRequest(PurchaseStep step, Purchase purchase) {
     boolean best = purchase.workload == PurchaseWorkload.BEST;
     Statement confirm = best ? CONFIRM_BEST : CONFIRM;
     Statement statement =
@@ -120,17 +117,20 @@ final class PostgresPurchaseProtocol implements PurchaseProtocol {
           case PAYMENT -> purchase.responses == 0 ? confirm : CAPTURE;
           default -> throw new IllegalArgumentException("not a transaction: " + step);
         };
-    return wire.execute(statement, purchase.number, purchase.firstSeat, purchase.secondSeat);
+    List<Long> all = List.of(purchase.number, purchase.firstSeat, purchase.secondSeat);
+    // The driver changes its tuple. Around an immutable list, each call would cost an exception.
+    return new Transaction(statement.sql(), Tuple.from(all.subList(0, statement.parameters())));
   }
 
   @Override
   public boolean isDone(PurchaseStep step, Purchase purchase) throws IOException {
-    if (!wire.affectedRows()) {
+    if (!transport.affectedRows()) {
       throw new IOException("The step " + step + " changed no rows.");
     }
     if (step == PurchaseStep.HOLD && purchase.workload == PurchaseWorkload.BEST) {
-      purchase.firstSeat = wire.intAtRow(0);
-      purchase.secondSeat = wire.intAtRow(1);
+      int[] seats = transport.twoSeats();
+      purchase.firstSeat = seats[0];
+      purchase.secondSeat = seats[1];
     }
     return step != PurchaseStep.PAYMENT || purchase.responses > 0;
   }

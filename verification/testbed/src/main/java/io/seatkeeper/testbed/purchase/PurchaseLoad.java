@@ -3,7 +3,6 @@ package io.seatkeeper.testbed.purchase;
 import io.seatkeeper.testbed.driver.ClosedLoopDriver;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -21,7 +20,7 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
   private static final Duration STEP_TIMEOUT = Duration.ofMinutes(1);
   private static final int HISTOGRAM_DIGITS = 3;
 
-  private final PurchaseProtocol protocol;
+  private final PurchaseProtocol<?> protocol;
   private final int clients;
   private final ClosedLoopDriver<Purchase> driver;
   private Iterator<Purchase> unstarted = Collections.emptyIterator();
@@ -38,10 +37,10 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
         Math.min(clients, target.maxConnections()));
   }
 
-  PurchaseLoad(
+  <R> PurchaseLoad(
       String name,
       InetSocketAddress address,
-      PurchaseProtocol protocol,
+      PurchaseProtocol<R> protocol,
       int clients,
       int connections)
       throws IOException {
@@ -49,7 +48,12 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
     this.clients = clients;
     this.driver =
         new ClosedLoopDriver<>(
-            name, List.of(address), connections, protocol::handshake, protocol.parser(), this);
+            name,
+            List.of(address),
+            connections,
+            protocol.transport(),
+            purchase -> protocol.encodeRequest(steps.get(purchase.step), purchase),
+            this);
   }
 
   /**
@@ -87,11 +91,6 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
     purchase.responses = 0;
     purchase.stepBeganNanos = System.nanoTime();
     driver.enqueue(purchase);
-  }
-
-  @Override
-  public ByteBuffer encodeRequest(Purchase purchase) {
-    return protocol.encodeRequest(steps.get(purchase.step), purchase);
   }
 
   @Override

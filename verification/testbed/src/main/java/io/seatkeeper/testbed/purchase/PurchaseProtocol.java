@@ -1,19 +1,18 @@
 package io.seatkeeper.testbed.purchase;
 
-import io.seatkeeper.testbed.driver.ResponseParser;
+import io.seatkeeper.testbed.driver.Transport;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SocketChannel;
 
-/** Encodes a purchase's requests and checks the responses. For one thread. */
-interface PurchaseProtocol {
-  ResponseParser parser();
-
-  /** Makes a new connection ready; it is still blocking. */
-  void handshake(SocketChannel channel) throws IOException;
+/**
+ * Encodes a purchase's requests and checks the responses. For one thread.
+ *
+ * @param <R> a request
+ */
+interface PurchaseProtocol<R> {
+  Transport<R> transport();
 
   /** It must be sent before the next one is encoded. */
-  ByteBuffer encodeRequest(PurchaseStep step, Purchase purchase);
+  R encodeRequest(PurchaseStep step, Purchase purchase);
 
   /**
    * Reads the last response.

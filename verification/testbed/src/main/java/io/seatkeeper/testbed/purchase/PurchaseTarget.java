@@ -14,7 +14,7 @@ record PurchaseTarget(
     PurchaseSystem system,
     Deployment deployment,
     InetSocketAddress address,
-    PurchaseProtocol protocol,
+    PurchaseProtocol<?> protocol,
     int maxConnections,
     List<Long> proxies) {
   /** The processes whose CPU time counts. */

@@ -15,7 +15,7 @@ final class SeatSupply {
       Purchase.PER_EVENT - BenchVenueLayout.SEATS / BenchVenueLayout.SEATS_A_ROW;
 
   /** A prime, so its multiples visit each pair of an event once. */
-  private static final long STRIDE = 7_919;
+  static final long STRIDE = 7_919;
 
   private final Map<PurchaseWorkload, Event> onSale = new EnumMap<>(PurchaseWorkload.class);
 
@@ -48,10 +48,15 @@ final class SeatSupply {
         creator.create(event.number);
         onSale.put(workload, event);
       }
-      long pair = event.taken++ * STRIDE % Purchase.PER_EVENT;
+      long pair = scatteredPair(event.taken++);
       taken.add(new Purchase(purchases++, event.number * Purchase.PER_EVENT + pair, workload));
     }
     return taken;
+  }
+
+  /** The pair of seats for an event's nth purchase. */
+  static long scatteredPair(long nth) {
+    return nth * STRIDE % Purchase.PER_EVENT;
   }
 
   long purchases() {

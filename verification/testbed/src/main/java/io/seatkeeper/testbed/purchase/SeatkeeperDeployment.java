@@ -108,7 +108,7 @@ final class SeatkeeperDeployment implements Deployment {
   /** The deployment as reached at an address. */
   PurchaseTarget targetAt(PurchaseSystem system, URI url, List<Long> proxies) throws IOException {
     InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
-    PurchaseProtocol protocol = new HttpPurchaseProtocol(address, publicKey());
+    PurchaseProtocol<?> protocol = new HttpPurchaseProtocol(address, publicKey());
     return new PurchaseTarget(system, this, address, protocol, Integer.MAX_VALUE, proxies);
   }
 

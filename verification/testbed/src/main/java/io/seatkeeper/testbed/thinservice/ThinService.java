@@ -7,6 +7,7 @@ import io.seatkeeper.testbed.cluster.AttachedProcess;
 import io.seatkeeper.testbed.comparison.BaselineHttpPeer;
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
 import io.seatkeeper.testbed.comparison.PortWaiter;
+import io.seatkeeper.testbed.comparison.PostgresPool;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -15,12 +16,13 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import io.vertx.pgclient.PgException;
+import io.vertx.sqlclient.Tuple;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,7 +47,7 @@ public final class ThinService {
   private static final Pattern PATH =
       Pattern.compile(
           "/v1/events/" + EVENT_PREFIX + "(\\d{1,9})/(?:purchases|orders/(\\d{1,18})/payment)");
-  private static final String UNIQUE_VIOLATION = "C23505";
+  private static final String UNIQUE_VIOLATION = "23505";
   private static final int MAX_BODY_BYTES = 2_048;
   private static final int MAX_SEATS = 50;
 
@@ -80,10 +82,9 @@ public final class ThinService {
     BaselineHttpPeer.servePerLoop(
         Integer.parseInt(arguments[0]),
         vertx -> {
-          PostgresPool pool = new PostgresPool(vertx);
-          for (int connection = 0; connection < perLoop; connection++) {
-            pool.connect(Integer.parseInt(arguments[1]), ServiceStatements.ALL);
-          }
+          PostgresPool pool = new PostgresPool(vertx, Integer.parseInt(arguments[1]), perLoop);
+          // A benchmark must not continue with a smaller pool.
+          pool.connect().onFailure(BaselineHttpPeer::exit);
           ThinService service = new ThinService(pool, seats);
           return request -> request.body().onSuccess(body -> service.route(request, body));
         });
@@ -116,17 +117,20 @@ public final class ThinService {
     sha256.update(request.path().getBytes(UTF_8));
     String fingerprint = Base64.getEncoder().encodeToString(sha256.digest(body.getBytes()));
     Future<String> executed =
-        order == null ? start(key, fingerprint, event, json) : pay(key, fingerprint, order, json);
+        order == null
+            ? start(key, fingerprint, event, json)
+            : pay(key, fingerprint, Long.parseLong(order), json);
     executed
         .recover(
             failure ->
-                String.valueOf(failure.getMessage()).contains(UNIQUE_VIOLATION)
+                failure instanceof PgException refusal
+                        && UNIQUE_VIOLATION.equals(refusal.getSqlState())
                     ? Future.succeededFuture("")
                     : Future.failedFuture(failure))
         .compose(
             response ->
                 response.isEmpty()
-                    ? pool.execute(ServiceStatements.REPLAY, key, fingerprint)
+                    ? commit(ServiceStatements.REPLAY, key, fingerprint)
                     : Future.succeededFuture(response))
         .onSuccess(
             response -> {
@@ -143,32 +147,26 @@ public final class ThinService {
     String orderKey = UUID.randomUUID().toString();
     JsonObject best = body.getJsonObject("bestAvailable");
     if (best != null) {
-      String count = seatCount(required("count", best.getInteger("count")));
-      return pool.execute(
-          ServiceStatements.START_BEST, key, fingerprint, orderKey, count, String.valueOf(event));
+      int count = seatCount(required("count", best.getInteger("count")));
+      return commit(ServiceStatements.START_BEST, key, fingerprint, orderKey, count, event);
     }
     JsonArray items = required("items", body.getJsonArray("items"));
-    StringJoiner seats = new StringJoiner(",", "{", "}");
+    Long[] seats = new Long[items.size()];
     for (int at = 0; at < items.size(); at++) {
       String label = required("items", items.getJsonObject(at)).getString("label");
       int seat = required("label", seatsByLabel.get(label));
-      seats.add(String.valueOf(event * BenchVenueLayout.SEATS + seat));
+      seats[at] = event * BenchVenueLayout.SEATS + seat;
     }
-    return pool.execute(
-        ServiceStatements.START,
-        key,
-        fingerprint,
-        orderKey,
-        seatCount(items.size()),
-        seats.toString());
+    return commit(
+        ServiceStatements.START, key, fingerprint, orderKey, seatCount(items.size()), seats);
   }
 
   /** As in Seatkeeper, the booking is durable before the capture. A retry resumes between them. */
-  private Future<String> pay(String key, String fingerprint, String order, JsonObject body) {
+  private Future<String> pay(String key, String fingerprint, long order, JsonObject body) {
     String orderKey = required("key", body.getString("key"));
     required("card", body.getJsonObject("card"));
     JsonObject buyer = required("buyer", body.getJsonObject("buyer"));
-    return pool.execute(
+    return commit(
             ServiceStatements.CONFIRM,
             key,
             orderKey,
@@ -176,14 +174,19 @@ public final class ThinService {
             required("name", buyer.getString("name")),
             required("mail", buyer.getString("mail")),
             required("language", buyer.getString("language", "en")))
-        .compose(_ -> pool.execute(ServiceStatements.CAPTURE, key, fingerprint, orderKey, order));
+        .compose(_ -> commit(ServiceStatements.CAPTURE, key, fingerprint, orderKey, order));
   }
 
-  private static String seatCount(int count) {
+  /** Runs a statement as one transaction. The result is its first value, or empty. */
+  private Future<String> commit(String sql, Object... parameters) {
+    return pool.execute(sql, Tuple.wrap(parameters)).map(PostgresPool::firstText);
+  }
+
+  private static int seatCount(int count) {
     if (count < 1 || count > MAX_SEATS) {
       throw new IllegalArgumentException("A purchase has 1 to " + MAX_SEATS + " seats.");
     }
-    return String.valueOf(count);
+    return count;
   }
 
   private static <T> T required(String name, @Nullable T value) {
