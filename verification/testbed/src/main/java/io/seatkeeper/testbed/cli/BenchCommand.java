@@ -19,6 +19,7 @@ import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
 import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
 import io.seatkeeper.testbed.purchase.TourBenchCommand;
 import io.seatkeeper.testbed.report.ReportCommand;
+import io.seatkeeper.testbed.waits.WaitsBenchCommand;
 import io.seatkeeper.testbed.years.YearsBenchCommand;
 import java.util.Locale;
 import java.util.Objects;
@@ -54,6 +55,7 @@ import picocli.CommandLine.Spec;
       ReportCommand.class,
       ScaleBenchCommand.class,
       TourBenchCommand.class,
+      WaitsBenchCommand.class,
       WatchersBenchCommand.class,
       YearsBenchCommand.class
     },

@@ -20,9 +20,10 @@ public final class ThreadStatistics {
 
   /**
    * @param compilingNanos CPU time, if the thread is one of a JVM's compilers
+   * @param workingNanos CPU time, if it is not
    * @param switches how often it gave up the processor to wait
    */
-  private record Figures(long compilingNanos, long switches) {}
+  private record Figures(long compilingNanos, long workingNanos, long switches) {}
 
   public ThreadStatistics(List<Long> pids) {
     for (long pid : pids) {
@@ -43,8 +44,8 @@ public final class ThreadStatistics {
               .mapToLong(line -> Long.parseLong(line.substring(WAITS.length()).strip()))
               .sum();
       boolean compiles = status.stream().limit(1).anyMatch(name -> name.contains(" CompilerThre"));
-      String nanos = compiles ? Files.readString(thread.resolve("schedstat")) : "0";
-      threads.put(thread, new Figures(Long.parseLong(nanos.split(" ", 2)[0]), switches));
+      long nanos = Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
+      threads.put(thread, new Figures(compiles ? nanos : 0, compiles ? 0 : nanos, switches));
     } catch (IOException _) {
       // The thread has ended.
     }
@@ -55,13 +56,21 @@ public final class ThreadStatistics {
     return Duration.ofNanos(sumIncreaseSince(before, Figures::compilingNanos));
   }
 
+  /**
+   * The CPU time of all other threads, except those that have exited meanwhile. Unlike a process's
+   * total, it is exact enough for a single request.
+   */
+  public Duration workingSince(ThreadStatistics before) {
+    return Duration.ofNanos(sumIncreaseSince(before, Figures::workingNanos));
+  }
+
   /** Excludes threads that have exited meanwhile. */
   public long switchesSince(ThreadStatistics before) {
     return sumIncreaseSince(before, Figures::switches);
   }
 
   private long sumIncreaseSince(ThreadStatistics before, ToLongFunction<Figures> figure) {
-    Figures none = new Figures(0, 0);
+    Figures none = new Figures(0, 0, 0);
     return threads.entrySet().stream()
         .mapToLong(
             thread ->

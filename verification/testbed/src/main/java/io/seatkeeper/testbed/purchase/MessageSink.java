@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** A mail server or a webhook receiver on loopback that only counts distinct messages. */
-final class MessageSink implements ShutdownCleanup.Part {
+public final class MessageSink implements ShutdownCleanup.Part {
   /** Longer than a new leader waits before it sends emails. */
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -40,11 +40,11 @@ final class MessageSink implements ShutdownCleanup.Part {
   }
 
   /** Counts emails that have a PDF. */
-  static MessageSink ofMails() throws IOException {
+  public static MessageSink ofMails() throws IOException {
     return new MessageSink("emails with a PDF").start(MessageSink::serveSmtp);
   }
 
-  static MessageSink ofWebhooks() throws IOException {
+  public static MessageSink ofWebhooks() throws IOException {
     return new MessageSink("webhooks").start(MessageSink::serveHttp);
   }
 
@@ -132,7 +132,7 @@ final class MessageSink implements ShutdownCleanup.Part {
     ids.add(id);
   }
 
-  int port() {
+  public int port() {
     return server.getLocalPort();
   }
 
@@ -151,7 +151,7 @@ final class MessageSink implements ShutdownCleanup.Part {
    *
    * @throws IOException if none arrives for a minute
    */
-  void await(long total) throws IOException, InterruptedException {
+  public void await(long total) throws IOException, InterruptedException {
     long progressNanos = System.nanoTime();
     for (int before = received(); before < total; before = received()) {
       TimeUnit.MILLISECONDS.sleep(5);

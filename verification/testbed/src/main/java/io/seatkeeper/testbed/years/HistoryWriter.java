@@ -7,6 +7,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -32,14 +33,14 @@ final class HistoryWriter {
 
   private final Node node;
   private final YearsClock clock;
-  private final YearsClient client;
+  private final BlockingApiClient client;
   private final HistoryPlan plan;
   private final Consumer<String> progress;
 
   HistoryWriter(
       Node node,
       YearsClock clock,
-      YearsClient client,
+      BlockingApiClient client,
       HistoryPlan plan,
       Consumer<String> progress) {
     this.node = node;
@@ -65,7 +66,7 @@ final class HistoryWriter {
         organiser.putOnSale(round);
         organiser.changeTills();
         // As late as possible, so that it indexes the last round while this one is prepared.
-        PageRequests.awaitReadModel(client);
+        client.awaitReadModel();
         audience.buy(round);
         audience.offerReturns();
         audience.disputePayments(DISPUTES_A_ROUND);
@@ -103,7 +104,7 @@ final class HistoryWriter {
       audience.disputePayments(IdleReturnsBench.DISPUTES);
       cancelFirstEvent(organiser, 1);
     }
-    PageRequests.awaitReadModel(client);
+    client.awaitReadModel();
   }
 
   private void cancelFirstEvent(OrganiserRequests organiser, int round)
@@ -129,7 +130,7 @@ final class HistoryWriter {
       shard.submit(Request.unkeyed(new Tick())).get();
     }
     clock.advanceAndRunTasks(Duration.ofMinutes(1));
-    PageRequests.awaitReadModel(client);
+    client.awaitReadModel();
     for (var status : node.replicaStatuses()) {
       takeSnapshot(node.replica(status.shard()));
     }

@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.years;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
+import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,11 +27,11 @@ final class OrganiserRequests {
   private static final long PNG_SIGNATURE = 0x89504E470D0A1A0AL;
   private static final int PNG_SIZE_OFFSET = 16;
 
-  private final YearsClient client;
+  private final BlockingApiClient client;
   private final HistoryPlan plan;
   private final List<String> openTills = new ArrayList<>();
 
-  OrganiserRequests(YearsClient client, HistoryPlan plan) {
+  OrganiserRequests(BlockingApiClient client, HistoryPlan plan) {
     this.client = client;
     this.plan = plan;
   }

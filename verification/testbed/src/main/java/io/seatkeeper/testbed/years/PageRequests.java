@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.years;
 
+import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -11,8 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** The requests that are timed. Their responses do not get longer with the history. */
 final class PageRequests {
-  private static final String SEARCH = "/v1/people/search";
-
   /** A step of a request, which returns the body of a response. */
   @FunctionalInterface
   interface Call {
@@ -28,24 +27,16 @@ final class PageRequests {
     }
   }
 
-  private final YearsClient client;
+  private final BlockingApiClient client;
   private final HistoryPlan plan;
   private final PlannedEvent old;
   private final PlannedEvent coming;
 
-  PageRequests(YearsClient client, HistoryPlan plan) {
+  PageRequests(BlockingApiClient client, HistoryPlan plan) {
     this.client = client;
     this.plan = plan;
     this.old = plan.events(0).getFirst();
     this.coming = plan.events(plan.soldRounds() - 1).getLast();
-  }
-
-  /** Returns when each database of the read model has caught up and answered. */
-  static void awaitReadModel(YearsClient client) throws IOException, InterruptedException {
-    client.get("/v1/orders?limit=1");
-    client.get("/v1/events?limit=1");
-    client.get("/v1/changes?limit=1");
-    client.post(SEARCH, new JsonObject().put("text", "nobody"));
   }
 
   /**
@@ -76,7 +67,7 @@ final class PageRequests {
         new PageRequest("orders of an old event", () -> orders(old)),
         get("an old order", "/v1/orders/" + order),
         get("its receipt", ordered.path() + "/orders/" + order + "/receipt"),
-        new PageRequest("search by name", () -> search("Gruber")),
+        new PageRequest("search by name", () -> client.search("Gruber")),
         new PageRequest("search by address", () -> searchBuyer(coming)),
         get("events by key", "/v1/events?limit=25"),
         get("upcoming events", "/v1/upcoming-events?limit=25"),
@@ -134,11 +125,7 @@ final class PageRequests {
   }
 
   private String searchBuyer(PlannedEvent event) throws IOException, InterruptedException {
-    return search(AudienceCommands.emailAddress(event, 0));
-  }
-
-  private String search(String text) throws IOException, InterruptedException {
-    return client.post(SEARCH, new JsonObject().put("text", text));
+    return client.search(AudienceCommands.emailAddress(event, 0));
   }
 
   private static String settlement(LocalDate from, int days) {

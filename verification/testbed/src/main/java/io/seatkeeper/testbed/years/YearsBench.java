@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.years;
 
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.harness.CpuMeter;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.years.PageRequests.PageRequest;
@@ -47,7 +48,8 @@ final class YearsBench {
   private record History(
       HistoryPlan plan, Path folder, Duration offset, double heapMb, double diskMb) {}
 
-  private record RunningNode(YearsNodeProcess process, YearsClient client, double startMillis) {}
+  private record RunningNode(
+      YearsNodeProcess process, BlockingApiClient client, double startMillis) {}
 
   /** Latencies of one request on one node. */
   private static final class Timings {
@@ -132,8 +134,8 @@ final class YearsBench {
   private RunningNode start(History history) throws IOException, InterruptedException {
     long began = System.nanoTime();
     YearsNodeProcess node = cleanup.add(YearsNodeProcess.start(history.folder(), history.offset()));
-    YearsClient client = node.awaitReady();
-    PageRequests.awaitReadModel(client);
+    BlockingApiClient client = node.awaitReady();
+    client.awaitReadModel();
     return new RunningNode(node, client, (System.nanoTime() - began) / NANOS_PER_MILLI);
   }
 

@@ -9,6 +9,7 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.testbed.harness.BlockingApiClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -77,7 +78,8 @@ final class YearsNode {
     }
     URI url = URI.create("http://" + config.host() + ":" + server.port());
     System.out.println(RESULT + url);
-    YearsClient client = new YearsClient(url, Files.readString(folder.resolve(KEY_FILE)));
+    BlockingApiClient client =
+        new BlockingApiClient(url, Files.readString(folder.resolve(KEY_FILE)));
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       if (line.startsWith(WRITE)) {

@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.years;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -55,9 +56,9 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
     return new YearsNodeProcess(process, folder);
   }
 
-  YearsClient awaitReady() throws IOException, InterruptedException {
+  BlockingApiClient awaitReady() throws IOException, InterruptedException {
     URI url = URI.create(readResult(_ -> {}));
-    return new YearsClient(url, Files.readString(folder.resolve(YearsNode.KEY_FILE)));
+    return new BlockingApiClient(url, Files.readString(folder.resolve(YearsNode.KEY_FILE)));
   }
 
   long pid() {

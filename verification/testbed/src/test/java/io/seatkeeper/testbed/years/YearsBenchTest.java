@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.years.BusinessRate.Scenario;
 import io.seatkeeper.testbed.years.PageRequests.PageRequest;
 import io.seatkeeper.testbed.years.YearsReport.Cost;
@@ -21,7 +22,7 @@ class YearsBenchTest {
   @Tag("integration")
   void shouldWriteAHistoryThatAnswersEveryTimedRequest(@TempDir Path folder) throws Exception {
     try (YearsNodeProcess node = YearsNodeProcess.start(folder, Duration.ZERO)) {
-      YearsClient client = node.awaitReady();
+      BlockingApiClient client = node.awaitReady();
 
       assertThat(node.writeHistory(tiny, _ -> {})).isGreaterThan(Duration.ofDays(87));
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.years;
+package io.seatkeeper.testbed.harness;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -16,7 +16,7 @@ import java.util.UUID;
  * Calls a node's API with the secret key. It blocks on the socket: a client that hands requests to
  * other threads would add a constant to every latency, and make ratios look better.
  */
-record YearsClient(URI url, String secretKey) {
+public record BlockingApiClient(URI url, String secretKey) {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(10);
   private static final String JSON = "application/json";
@@ -27,15 +27,15 @@ record YearsClient(URI url, String secretKey) {
     }
   }
 
-  String get(String path) throws IOException, InterruptedException {
+  public String get(String path) throws IOException, InterruptedException {
     return send("GET", path, JSON, new byte[0]);
   }
 
-  String post(String path, JsonObject body) throws IOException, InterruptedException {
+  public String post(String path, JsonObject body) throws IOException, InterruptedException {
     return send("POST", path, JSON, body.encode().getBytes(UTF_8));
   }
 
-  String put(String path, JsonObject body) throws IOException, InterruptedException {
+  public String put(String path, JsonObject body) throws IOException, InterruptedException {
     return send("PUT", path, JSON, body.encode().getBytes(UTF_8));
   }
 
@@ -44,7 +44,7 @@ record YearsClient(URI url, String secretKey) {
    *
    * @throws IOException if the request does not succeed
    */
-  String send(String method, String path, String contentType, byte[] body)
+  public String send(String method, String path, String contentType, byte[] body)
       throws IOException, InterruptedException {
     String key = method.equals("POST") ? UUID.randomUUID().toString() : "";
     long began = System.nanoTime();
@@ -58,6 +58,19 @@ record YearsClient(URI url, String secretKey) {
           method + " " + path + " failed with " + response.status() + ": " + response.body());
     }
     return response.body();
+  }
+
+  /** Finds buyers by a part of their name or address. */
+  public String search(String text) throws IOException, InterruptedException {
+    return post("/v1/people/search", new JsonObject().put("text", text));
+  }
+
+  /** Returns when each database of the read model has caught up and answered. */
+  public void awaitReadModel() throws IOException, InterruptedException {
+    get("/v1/orders?limit=1");
+    get("/v1/events?limit=1");
+    get("/v1/changes?limit=1");
+    search("nobody");
   }
 
   private Response sendOnce(String method, String path, String key, String type, byte[] body)
