@@ -12,6 +12,9 @@ public final class CpuMeter {
   /** Idle processes use less CPU time than this in a second, the period of a node's indexing. */
   private static final Duration IDLE_CPU = Duration.ofMillis(200);
 
+  /** A process reports its user and its system time in ticks of 10 ms. */
+  private static final Duration MAX_TICK_ERROR = Duration.ofMillis(20);
+
   private static final int MAX_BUSY_SECONDS = 60;
 
   private final List<Long> processes;
@@ -40,6 +43,13 @@ public final class CpuMeter {
     return false;
   }
 
+  /** The CPU time of processes that have just started, without their JIT compilers. */
+  public static Duration sinceStart(List<Long> processes) {
+    Duration compiling =
+        new ThreadStatistics(processes).compilingSince(new ThreadStatistics(List.of()));
+    return new ProcessorTime(processes).sinceBegin().minus(compiling);
+  }
+
   public double elapsedSeconds() {
     return (System.nanoTime() - beganNanos) / NANOS_PER_SECOND;
   }
@@ -56,6 +66,17 @@ public final class CpuMeter {
 
   private Duration compilationTime() {
     return new ThreadStatistics(processes).compilingSince(threads);
+  }
+
+  /**
+   * Exact enough for a single request. The threads' own times are exact but lack threads that have
+   * exited, which only the processes' coarse totals include.
+   */
+  public Duration exactTime() {
+    ThreadStatistics now = new ThreadStatistics(processes);
+    Duration ofThreads = now.workingSince(threads);
+    Duration ofProcesses = total.sinceBegin().minus(now.compilingSince(threads));
+    return ofProcesses.minus(ofThreads).compareTo(MAX_TICK_ERROR) > 0 ? ofProcesses : ofThreads;
   }
 
   public double microsEach(int count) {

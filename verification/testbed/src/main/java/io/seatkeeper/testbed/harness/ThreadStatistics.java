@@ -56,11 +56,8 @@ public final class ThreadStatistics {
     return Duration.ofNanos(sumIncreaseSince(before, Figures::compilingNanos));
   }
 
-  /**
-   * The CPU time of all other threads, except those that have exited meanwhile. Unlike a process's
-   * total, it is exact enough for a single request.
-   */
-  public Duration workingSince(ThreadStatistics before) {
+  /** The CPU time of all other threads, except those that have exited meanwhile. */
+  Duration workingSince(ThreadStatistics before) {
     return Duration.ofNanos(sumIncreaseSince(before, Figures::workingNanos));
   }
 

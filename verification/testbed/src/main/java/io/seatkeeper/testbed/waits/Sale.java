@@ -87,7 +87,7 @@ final class Sale {
         each.get();
       }
     } catch (ExecutionException e) {
-      throw new IOException("A purchase has failed: " + e.getCause().getMessage(), e);
+      throw new IOException("A purchase has failed: " + e.getCause(), e);
     }
     awaitMails();
     awaitWebhooks();

@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.waits;
 
 import io.seatkeeper.testbed.harness.CpuMeter;
-import io.seatkeeper.testbed.harness.ThreadStatistics;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
@@ -86,11 +85,13 @@ final class WaitsBench {
 
   private Cost callOnce(Wait wait) throws IOException, OnSaleException, InterruptedException {
     wait.preparation().run();
-    ThreadStatistics before = new ThreadStatistics(node.processes());
+    List<Long> before = node.processes();
+    CpuMeter meter = new CpuMeter(before);
     long beganNanos = System.nanoTime();
     wait.call().run();
     long wallNanos = System.nanoTime() - beganNanos;
-    Duration cpu = new ThreadStatistics(node.processes()).workingSince(before);
+    Duration cpu =
+        node.processes().equals(before) ? meter.exactTime() : CpuMeter.sinceStart(node.processes());
     return new Cost(wallNanos / NANOS_PER_MILLI, cpu.toNanos() / NANOS_PER_MILLI);
   }
 }
