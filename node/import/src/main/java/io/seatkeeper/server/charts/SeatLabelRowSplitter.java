@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SeatLabelRowSplitter {
   private final Venue venue;
+
+  /** By run. Finding one reads all labels of the run, which a list would repeat for each seat. */
+  private final Map<Integer, Integer> rowEnds = new ConcurrentHashMap<>();
 
   /** By section; made when a seat that stands alone needs them. */
   private @Nullable Map<Integer, KnownRows> rows;
@@ -67,7 +71,7 @@ public final class SeatLabelRowSplitter {
   /** Returns the index of the dash after the row in a run's labels; -1 if there is none. */
   int rowNameEnd(int run) {
     return hasNeighbours(run)
-        ? rowEndFromNeighbours(run)
+        ? rowEnds.computeIfAbsent(run, this::rowEndFromNeighbours)
         : rowEndFromOtherRows(venue.objectAtSpot(venue.runStart(run)));
   }
 

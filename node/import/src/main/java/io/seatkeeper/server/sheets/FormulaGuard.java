@@ -21,7 +21,8 @@ public final class FormulaGuard {
 
   private static final String AT_START = "(?=" + FORMULA + "|'*+[\\t\\r])";
   private static final String AT_SPLIT = "(?=" + FORMULA + ")";
-  private static final String SPLIT = "(?<=[;\\t\\r\\n])";
+  private static final String SEPARATORS = ";\t\r\n";
+  private static final String SPLIT = "(?<=[" + SEPARATORS + "])";
 
   private static final Pattern UNGUARDED = positions("");
   private static final Pattern GUARDED = positions(GUARD);
@@ -34,7 +35,17 @@ public final class FormulaGuard {
 
   /** Inserts an apostrophe wherever a spreadsheet could begin a formula. */
   public static String guard(String text) {
-    return UNGUARDED.matcher(text).replaceAll(GUARD);
+    return isPlain(text) ? text : UNGUARDED.matcher(text).replaceAll(GUARD);
+  }
+
+  /** Spares nearly every cell of an export the pattern, which is tried at each position. */
+  private static boolean isPlain(String text) {
+    for (int at = 0; at < text.length(); at++) {
+      if (SEPARATORS.indexOf(text.charAt(at)) >= 0) {
+        return false;
+      }
+    }
+    return text.isEmpty() || Character.isLetterOrDigit(text.charAt(0));
   }
 
   /** Removes the apostrophes that {@link #guard} inserted. */

@@ -42,6 +42,12 @@ class FormulaGuardTest {
     assertThat(FormulaGuard.unguard(text)).isEqualTo(text);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {";", "\t", "\r", "\n"})
+  void shouldGuardAFormulaAfterASeparatorInTextThatBeginsHarmlessly(String separator) {
+    assertThat(FormulaGuard.guard("a" + separator + "=1")).isEqualTo("a" + separator + "'=1");
+  }
+
   @Test
   void shouldGuardTextThatLooksGuarded() {
     assertThat(FormulaGuard.guard("'=x")).isEqualTo("''=x");

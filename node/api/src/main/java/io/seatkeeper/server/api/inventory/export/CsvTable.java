@@ -42,14 +42,16 @@ public final class CsvTable implements TableExport {
   public CsvTable cell(String value) {
     appendSeparator();
     String plain = FormulaGuard.guard(value);
-    if (plain
-        .chars()
-        .noneMatch(each -> each == '"' || each == ',' || each == '\n' || each == '\r')) {
+    if (!needsQuotes(plain)) {
       text.append(plain);
     } else {
       text.append('"').append(plain.replace("\"", "\"\"")).append('"');
     }
     return this;
+  }
+
+  private static boolean needsQuotes(String cell) {
+    return cell.contains("\"") || cell.contains(",") || cell.contains("\n") || cell.contains("\r");
   }
 
   @Override

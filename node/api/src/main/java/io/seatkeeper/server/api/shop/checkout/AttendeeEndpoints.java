@@ -149,8 +149,9 @@ final class AttendeeEndpoints {
     }
 
     void writeOrder(OrderView order) {
+      Buyer buyer = buyerOf(order);
       if (order.annotations().tickets().transfers().isEmpty()) {
-        order.lines().forEach(line -> writeRow(order, line, null));
+        order.lines().forEach(line -> writeRow(order, buyer, line, null));
         return;
       }
       holders.ticketsOf(event.shard(), order).stream()
@@ -164,6 +165,7 @@ final class AttendeeEndpoints {
               same ->
                   writeRow(
                       order,
+                      buyer,
                       same.getFirst().line().withQuantity(same.size()),
                       same.getFirst().transferred() ? same.getFirst() : null));
     }
@@ -172,12 +174,16 @@ final class AttendeeEndpoints {
      * @param received one of the tickets if a recipient holds them, to whom the buyer's answers do
      *     not apply
      */
-    private void writeRow(OrderView order, OrderLine tickets, @Nullable HeldTicket received) {
+    private void writeRow(
+        OrderView order,
+        @Nullable Buyer orderedBy,
+        OrderLine tickets,
+        @Nullable HeldTicket received) {
       if (tickets.event() != event.number()) {
         return;
       }
       Line line = mapper.mapLines(List.of(tickets)).getFirst();
-      Buyer buyer = received == null ? buyerOf(order) : null;
+      Buyer buyer = received == null ? orderedBy : null;
       CheckoutRecord checkout = buyer == null ? CheckoutRecord.NONE : buyer.checkoutOrNone();
       table
           .cell(received != null ? received.recipientName() : buyer == null ? "" : buyer.name())
