@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -88,8 +89,7 @@ final class GuestListDifference {
       entries.forEach(entry -> claimPlaces(entry, ordersByIdentity(entry.party)));
       entries.forEach(entry -> claimPlaces(entry, imported.exactMatches(entry.party)));
       entries.forEach(
-          entry ->
-              claimPlaces(entry, firstUnmatchedOrder(entry, imported.partialMatches(entry.party))));
+          entry -> claimPlaces(entry, firstUnmatchedOrder(entry, imported::partialMatches)));
       claimSimilar(entries, list);
     }
     entries.forEach(this::planBookings);
@@ -109,10 +109,11 @@ final class GuestListDifference {
   }
 
   /** Only an order that no row has, and that has one of these places, may be the same guest's. */
-  private static List<ImportedOrder> firstUnmatchedOrder(Entry entry, List<ImportedOrder> orders) {
+  private static List<ImportedOrder> firstUnmatchedOrder(
+      Entry entry, Function<GuestParty, List<ImportedOrder>> candidates) {
     return !entry.orders.isEmpty()
         ? List.of()
-        : orders.stream()
+        : candidates.apply(entry.party).stream()
             .filter(
                 each ->
                     each.party == null
@@ -125,8 +126,7 @@ final class GuestListDifference {
   private void claimSimilar(List<Entry> entries, UploadedSpreadsheetRows list) {
     ExampleCollector unclear = new ExampleCollector();
     for (Entry entry : entries) {
-      List<ImportedOrder> similar =
-          firstUnmatchedOrder(entry, imported.similarMatches(entry.party));
+      List<ImportedOrder> similar = firstUnmatchedOrder(entry, imported::similarMatches);
       boolean sameSeat =
           similar.stream()
               .anyMatch(

@@ -130,9 +130,9 @@ final class ImportedOrders {
     return Stream.of(byName.get(name), byMail.get(mail))
         .filter(Objects::nonNull)
         .flatMap(some -> some.stream().limit(MAX_NAMESAKES))
-        .distinct()
         .filter(each -> party.reference().isEmpty() || each.shopReference().isEmpty())
         .filter(each -> wanted.test(Match.of(name, each.name), Match.of(mail, each.mail)))
+        .distinct()
         .toList();
   }
 }

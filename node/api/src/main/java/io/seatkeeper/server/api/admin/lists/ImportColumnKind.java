@@ -175,10 +175,16 @@ public enum ImportColumnKind {
     if (header.matches("\\+ ?1s?") && kinds.contains(COMPANIONS)) {
       return COMPANIONS;
     }
-    return kinds.stream().filter(kind -> kind.matchesHeader(header)).findFirst().orElse(null);
+    String telling = ColumnHeaderNormalizer.normalise(header);
+    SeatListColumnMapping.Column meaning = SeatListColumnMapping.meaningOf(header);
+    return kinds.stream()
+        .filter(kind -> kind.matchesHeader(joined, telling, meaning))
+        .findFirst()
+        .orElse(null);
   }
 
-  private boolean matchesHeader(String header) {
+  private boolean matchesHeader(
+      String joined, String telling, SeatListColumnMapping.@Nullable Column meaning) {
     SeatListColumnMapping.Column ofSeats =
         switch (this) {
           case SECTION -> SeatListColumnMapping.Column.SECTION;
@@ -190,15 +196,10 @@ public enum ImportColumnKind {
           default -> null;
         };
     // "Member" is a name, and "Member no." is not: here no word of a header may be dropped.
-    String word =
-        this == MEMBER
-            ? ColumnHeaderNormalizer.normaliseAllWords(header)
-            : ColumnHeaderNormalizer.normalise(header);
-    if ((this == NAME || this == TYPE)
-        && NUMBERED.matcher(ColumnHeaderNormalizer.normaliseAllWords(header)).matches()) {
+    String word = this == MEMBER ? joined : telling;
+    if ((this == NAME || this == TYPE) && NUMBERED.matcher(joined).matches()) {
       return false;
     }
-    return words.contains(" " + word + " ")
-        || (ofSeats != null && SeatListColumnMapping.meaningOf(header) == ofSeats);
+    return words.contains(" " + word + " ") || (ofSeats != null && meaning == ofSeats);
   }
 }
