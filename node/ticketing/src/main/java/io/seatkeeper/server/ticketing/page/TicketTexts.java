@@ -1,5 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.text.Languages;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
@@ -7,12 +8,26 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
+import java.util.Collections;
 import java.util.Currency;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The texts of PDF tickets in one language. */
 public final class TicketTexts {
+  private static final int CACHED_TEXTS = 1_000;
+
+  /**
+   * A sale's tickets share a few dates and prices, and each format is slow to look up and build.
+   */
+  private static final Map<Record, String> FORMATTED =
+      Collections.synchronizedMap(BoundedMap.lru(CACHED_TEXTS));
+
+  private record Start(Instant time, ZoneId zone, Locale locale) {}
+
+  private record Amount(long amount, String currency, int digits, Locale locale) {}
+
   private final PageTexts texts;
   private final String language;
   private final Locale locale;
@@ -70,9 +85,12 @@ public final class TicketTexts {
 
   /** The day and the time of a show's beginning. */
   public String formatStart(Instant time, ZoneId zone) {
-    return DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.SHORT)
-        .withLocale(locale)
-        .format(time.atZone(zone));
+    return FORMATTED.computeIfAbsent(
+        new Start(time, zone, locale),
+        _ ->
+            DateTimeFormatter.ofLocalizedDateTime(FormatStyle.FULL, FormatStyle.SHORT)
+                .withLocale(locale)
+                .format(time.atZone(zone)));
   }
 
   /** A start, and its end if one is given. Two dates in full would not fit on a ticket. */
@@ -95,6 +113,11 @@ public final class TicketTexts {
 
   /** Formats an amount given in minor units. */
   public String formatAmount(long amount, String currency, int digits) {
+    return FORMATTED.computeIfAbsent(
+        new Amount(amount, currency, digits, locale), _ -> formatAnew(amount, currency, digits));
+  }
+
+  private String formatAnew(long amount, String currency, int digits) {
     NumberFormat format = NumberFormat.getCurrencyInstance(locale);
     format.setCurrency(Currency.getInstance(currency));
     format.setMinimumFractionDigits(digits);

@@ -56,7 +56,12 @@ record PdfLine(String text, @Nullable Shape outline, float width) {
   }
 
   private static boolean isPlainAscii(String text) {
-    return text.chars().allMatch(each -> each >= ' ' && each <= '~') && !text.contains("  ");
+    for (int at = 0; at < text.length(); at++) {
+      if (text.charAt(at) < ' ' || text.charAt(at) > '~') {
+        return false;
+      }
+    }
+    return !text.contains("  ");
   }
 
   boolean isEmpty() {

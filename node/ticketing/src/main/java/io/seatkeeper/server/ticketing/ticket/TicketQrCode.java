@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.zxing.WriterException;
 import com.google.zxing.qrcode.encoder.ByteMatrix;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.ticketing.pdf.PdfPage.Bar;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.CRC32;
 import java.util.zip.Deflater;
 
@@ -19,6 +22,10 @@ public final class TicketQrCode {
 
   private static final long PNG_SIGNATURE = 0x89504E470D0A1A0AL;
 
+  /** An email shows each code in its PDF, and right afterwards as an image. */
+  private static final Map<String, TicketQrCode> RECENT =
+      Collections.synchronizedMap(BoundedMap.lru(64));
+
   private final ByteMatrix modules;
 
   private TicketQrCode(ByteMatrix modules) {
@@ -27,6 +34,16 @@ public final class TicketQrCode {
 
   /** The picture of some digits; those of a ticket make 37 by 37 modules. */
   public static TicketQrCode of(String digits) {
+    TicketQrCode code = RECENT.get(digits);
+    if (code == null) {
+      // Outside the cache's lock, so that several threads can encode at once.
+      code = encode(digits);
+      RECENT.put(digits, code);
+    }
+    return code;
+  }
+
+  private static TicketQrCode encode(String digits) {
     try {
       return new TicketQrCode(QrMasks.encode(digits));
     } catch (WriterException e) {

@@ -187,6 +187,7 @@ final class TicketEmails {
   private final class DraftBuilder {
     private final OrderService.LoadedOrder found;
     private final Buyer buyer;
+    private final String buyerName;
     private final EmailTexts words;
     private final Tickets orderTickets;
     private final String page;
@@ -202,12 +203,13 @@ final class TicketEmails {
         List<EventDescription> shows) {
       this.found = found;
       this.buyer = buyer;
+      this.buyerName = GreetingName.sanitise(buyer.name());
       this.words = words;
       this.orderTickets = orderTickets;
       this.page = page;
       this.shows = shows;
       body.title(orderTickets.eventName(), posterOf(shows, orderTickets.eventName()))
-          .paragraph(OrderEmailComposer.greeting(buyer, words));
+          .paragraph(words.greeting(buyerName));
     }
 
     EmailDraft draftTickets() {
@@ -342,7 +344,7 @@ final class TicketEmails {
           ? null
           : Buffer.buffer(
               new TicketPdf(words.ticketTexts(), tickets.letterhead(found.event()), tickets::poster)
-                  .print(orderTickets.tickets(), GreetingName.sanitise(buyer.name())));
+                  .print(orderTickets.tickets(), buyerName));
     }
 
     private void addTicketsAndLinks() {
