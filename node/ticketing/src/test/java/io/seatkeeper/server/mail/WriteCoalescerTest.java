@@ -1,7 +1,10 @@
 package io.seatkeeper.server.mail;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
@@ -11,10 +14,9 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.local.LocalChannel;
 import io.netty.channel.local.LocalIoHandler;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,15 +30,17 @@ class WriteCoalescerTest {
   private final EventLoopGroup loop =
       new MultiThreadIoEventLoopGroup(1, LocalIoHandler.newFactory());
   private final Channel channel = new LocalChannel();
-  private final CompletableFuture<List<Object>> firstFlush = new CompletableFuture<>();
+  private final CompletableFuture<String> firstFlush = new CompletableFuture<>();
   private volatile boolean broken;
 
   private final class Socket extends ChannelOutboundHandlerAdapter {
-    private final List<Object> written = new ArrayList<>();
+    private final StringBuilder written = new StringBuilder();
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-      written.add(message);
+      ByteBuf bytes = (ByteBuf) message;
+      written.append(bytes.toString(US_ASCII));
+      bytes.release();
       if (broken) {
         promise.tryFailure(new IOException("reset"));
       }
@@ -45,7 +49,7 @@ class WriteCoalescerTest {
     @Override
     public void flush(ChannelHandlerContext context) {
       if (channel.isOpen()) {
-        firstFlush.complete(List.copyOf(written));
+        firstFlush.complete(written.toString());
       }
     }
   }
@@ -65,19 +69,23 @@ class WriteCoalescerTest {
   void shouldFlushOnceWhenEachLineWaitsForThePreviousOne() {
     loop.execute(() -> writeFrom(0));
 
-    assertThat(firstFlush.join()).isEqualTo(IntStream.range(0, LINES).boxed().toList());
+    assertThat(firstFlush.join())
+        .isEqualTo(
+            IntStream.range(0, LINES)
+                .mapToObj(WriteCoalescerTest::text)
+                .collect(Collectors.joining()));
   }
 
   @Test
   void shouldFlushBeforeItCloses() throws InterruptedException {
     loop.execute(
         () -> {
-          var _ = channel.writeAndFlush("QUIT");
+          var _ = channel.writeAndFlush(Unpooled.copiedBuffer("QUIT", US_ASCII));
           var _ = channel.close();
         });
     channel.closeFuture().sync();
 
-    assertThat(firstFlush).isCompletedWithValue(List.of("QUIT"));
+    assertThat(firstFlush).isCompletedWithValue("QUIT");
   }
 
   @Test
@@ -89,9 +97,17 @@ class WriteCoalescerTest {
     assertThat(channel.closeFuture().await(30, TimeUnit.SECONDS)).isTrue();
   }
 
+  /** So long that the lines together fill several chunks. */
+  private static String text(int line) {
+    return line + "x".repeat(900) + "\r\n";
+  }
+
   private void writeFrom(int line) {
     if (line < LINES) {
-      var _ = channel.writeAndFlush(line).addListener(_ -> writeFrom(line + 1));
+      var _ =
+          channel
+              .writeAndFlush(Unpooled.copiedBuffer(text(line), US_ASCII))
+              .addListener(_ -> writeFrom(line + 1));
     }
   }
 }
