@@ -114,7 +114,16 @@ final class Waits {
               importGuests("", guests);
               client.awaitReadModel();
             }),
-        Wait.repeated("import: guests, the same again", () -> importGuests("", guests)));
+        Wait.prepared(
+            "import: guests, the same again",
+            () -> {
+              // The row before has booked them, unless it was left out.
+              if (keys == 0) {
+                newEvent.run();
+                importGuests("", guests);
+              }
+            },
+            () -> importGuests("", guests)));
   }
 
   private void importGuests(String query, byte[] list) throws IOException, InterruptedException {
