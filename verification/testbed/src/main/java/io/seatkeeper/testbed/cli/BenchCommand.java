@@ -14,11 +14,13 @@ import io.seatkeeper.testbed.bench.WatchersBenchCommand;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.purchase.OpeningBenchCommand;
+import io.seatkeeper.testbed.purchase.PgbenchCommand;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
 import io.seatkeeper.testbed.purchase.RushBenchCommand;
 import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
 import io.seatkeeper.testbed.purchase.TourBenchCommand;
 import io.seatkeeper.testbed.report.ReportCommand;
+import io.seatkeeper.testbed.waits.WaitsBenchCommand;
 import io.seatkeeper.testbed.years.YearsBenchCommand;
 import java.util.Locale;
 import java.util.Objects;
@@ -49,11 +51,13 @@ import picocli.CommandLine.Spec;
       OverloadBenchCommand.class,
       ComparisonBenchCommand.class,
       PurchaseBenchCommand.class,
+      PgbenchCommand.class,
       OpeningBenchCommand.class,
       ReportCommand.class,
       RushBenchCommand.class,
       ScaleBenchCommand.class,
       TourBenchCommand.class,
+      WaitsBenchCommand.class,
       WatchersBenchCommand.class,
       YearsBenchCommand.class
     },

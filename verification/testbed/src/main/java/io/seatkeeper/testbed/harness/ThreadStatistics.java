@@ -28,6 +28,10 @@ public final class ThreadStatistics {
     long compilingNanos() {
       return name.contains(" CompilerThre") ? cpuNanos : 0;
     }
+
+    long workingNanos() {
+      return cpuNanos - compilingNanos();
+    }
   }
 
   public ThreadStatistics(List<Long> pids) {
@@ -59,6 +63,11 @@ public final class ThreadStatistics {
   /** The CPU time of the JIT compilers. */
   public Duration compilingSince(ThreadStatistics before) {
     return Duration.ofNanos(sumIncreaseSince(before, Figures::compilingNanos));
+  }
+
+  /** The CPU time of all other threads, except those that have exited meanwhile. */
+  Duration workingSince(ThreadStatistics before) {
+    return Duration.ofNanos(sumIncreaseSince(before, Figures::workingNanos));
   }
 
   /** Excludes threads that have exited meanwhile. */
