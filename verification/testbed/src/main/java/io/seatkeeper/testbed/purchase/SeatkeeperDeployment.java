@@ -9,6 +9,7 @@ import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
+import io.seatkeeper.testbed.harness.MessageSink;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;

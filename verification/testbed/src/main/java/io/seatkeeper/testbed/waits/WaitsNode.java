@@ -9,7 +9,7 @@ import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.EventSetup;
-import io.seatkeeper.testbed.purchase.MessageSink;
+import io.seatkeeper.testbed.harness.MessageSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.purchase;
+package io.seatkeeper.testbed.harness;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -137,12 +137,12 @@ public final class MessageSink implements ShutdownCleanup.Part {
   }
 
   /** While paused, it neither counts nor answers a message. */
-  synchronized void pause(boolean wanted) {
+  public synchronized void pause(boolean wanted) {
     paused = wanted;
     notifyAll();
   }
 
-  synchronized int received() {
+  public synchronized int received() {
     return ids.size();
   }
 
