@@ -17,7 +17,7 @@ const TERMS = 'https://letsencrypt.org/repository/';
 
 /**
  * @typedef {{setBy: string, address: string, certificate: string, validUntil?: string, fault?: string, detail?: string}} Address
- * @typedef {{mail: import('./setup-mail.js').Mail, cards: {setBy: string, publishable?: string, script?: string}, address: Address, real: boolean}} Connections
+ * @typedef {{mail: import('./setup-mail.js').Mail, cards: {setBy: string, publishable?: string, script?: string, rateLimit?: number}, address: Address, real: boolean}} Connections
  */
 
 /** What a real sale needs of the world: an address, card keys, and a mail server. */
@@ -107,17 +107,21 @@ export class SetupConnections extends OfficePart {
    * @param {Connections} state
    * @param {boolean} live
    */
-  renderCards({ cards: { setBy, publishable }, address }, live) {
+  renderCards({ cards: { setBy, publishable, rateLimit }, address }, live) {
     const kind = live ? 'live' : 'test';
     const secret = (/** @type {string} */ name, /** @type {string} */ begins) => keyed(this.cardsSaved, html`<input name=${name} id=${name} type="password" ?required=${name === 'secret'}
       maxlength="254" autocomplete="off" placeholder="${begins}…">`);
-    return html`<form class="card stack work" id="cards" @submit=${(/** @type {Event} */ submit) => this.save(submit, 'cards', (form) => Object.fromEntries(form))}>
+    return html`<form class="card stack work" id="cards" @submit=${(/** @type {Event} */ submit) => this.save(submit, 'cards', (form) => ({
+      ...Object.fromEntries(form), rateLimit: Number(form.get('rateLimit')) || undefined,
+    }))}>
       <div class="line ends"><h2>${text('cards')}</h2>${renderSet(setBy)}</div>
       ${setBy === 'configuration' ? nothing : html`<p class="hint">${live ? text('cardsHint') : text('cardsInTrial')} ${setBy === 'owner' ? text('cardsKept') : ''}</p>
         <div class="fields"><label>${text('publishable')} <input name="publishable" id="publishable" required maxlength="254" autocomplete="off" spellcheck="false"
             placeholder="pk_${kind}_…" .value=${publishable ?? ''}></label>
           <label>${text('secret')} ${secret('secret', `sk_${kind}_`)}</label></div>
-        <label>${text('webhook')} <small>${text('webhookHint')} <code>${address.address || location.origin}/v1/payments/webhook</code></small>${secret('webhook', 'whsec_')}</label>`}
+        <label>${text('webhook')} <small>${text('webhookHint')} <code>${address.address || location.origin}/v1/payments/webhook</code></small>${secret('webhook', 'whsec_')}</label>
+        <label>${text('rateLimit')} <small>${text('rateLimitHint')}</small><input name="rateLimit" id="rate-limit" type="number" min="1" max="10000" placeholder="25"
+          .value=${String(rateLimit ?? '')}></label>`}
       <div class="line">${setBy === 'configuration' ? nothing : html`<button class="go" id="save-cards" ?disabled=${this.busy}>${text('save')}</button>`}
         ${publishable ? html`<a class="button" id="try-cards" href="/admin/cards?${kind}">${text('tryCards')}</a>` : nothing}</div></form>`;
   }

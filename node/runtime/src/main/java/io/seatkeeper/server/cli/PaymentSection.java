@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The section {@code payments} of a configuration file: the payment provider. */
 final class PaymentSection {
   private static final String KEYS = "stripe-keys";
+  private static final String RATE_LIMIT = "stripe-rate-limit";
   private static final String STAND_IN = "stripe-stand-in";
 
   private PaymentSection() {}
@@ -23,8 +24,15 @@ final class PaymentSection {
     YamlSection payments = root.section("payments");
     Path file = payments.path(KEYS, null);
     String standIn = payments.text(STAND_IN, "");
+    int rateLimit = payments.number(RATE_LIMIT, 0, 1, StripeSettings.MAX_RATE_LIMIT);
     payments.rejectUnknownKeys();
     if (file == null) {
+      if (rateLimit != 0) {
+        throw payments.invalidSetting(
+            RATE_LIMIT,
+            "needs 'stripe-keys'. If the keys are entered in the box office, enter the limit there"
+                + " too");
+      }
       return null;
     }
     StripeKeys keys = readKeys(payments, file);
@@ -33,7 +41,8 @@ final class PaymentSection {
           KEYS,
           "names sandbox keys, which cannot take real payments. A live workspace needs live keys");
     }
-    return StripeSettings.of(keys).withFake(standIn);
+    StripeSettings settings = StripeSettings.of(keys).withFake(standIn);
+    return rateLimit == 0 ? settings : settings.withRateLimit(rateLimit);
   }
 
   /** The URL of a fake Stripe, also used with keys from the box office; empty for Stripe itself. */

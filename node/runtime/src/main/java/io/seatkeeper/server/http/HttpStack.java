@@ -1,12 +1,14 @@
 package io.seatkeeper.server.http;
 
 import io.seatkeeper.replication.backup.ContinuousBackup;
+import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.Api;
 import io.seatkeeper.server.api.admin.cluster.BackupEndpoints;
 import io.seatkeeper.server.api.admin.cluster.ClusterEndpoints;
 import io.seatkeeper.server.api.admin.cluster.NodeReporter;
+import io.seatkeeper.server.api.admin.cluster.ProviderLimitExchange;
 import io.seatkeeper.server.api.admin.cluster.WarmUpControl;
 import io.seatkeeper.server.api.admin.cluster.WarmUpEndpoints;
 import io.seatkeeper.server.api.admin.drafts.DraftGuard;
@@ -35,6 +37,7 @@ import io.seatkeeper.server.live.EncodedSeatMapCache;
 import io.seatkeeper.server.live.LiveFeed;
 import io.seatkeeper.server.live.LiveFeedLimits;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.server.payment.pacing.LimitSharing;
 import io.seatkeeper.server.telemetry.Tracing;
 import io.seatkeeper.server.ticketing.embed.EmbedHandler;
 import io.seatkeeper.server.ticketing.page.PageHandler;
@@ -73,6 +76,7 @@ final class HttpStack implements AutoCloseable {
   private final MetricsPort metricsPort;
   private final ClusterEndpoints cluster;
   private final WarmUpEndpoints warmUp;
+  private final ProviderLimitExchange providerLimits;
   private volatile @Nullable String pageCookie;
 
   HttpStack(
@@ -113,6 +117,12 @@ final class HttpStack implements AutoCloseable {
     routes.addAll(
         new EventStatisticsEndpoint(api.events(), metricRegistry, feed::watchers, time).routes());
     this.warmUp = new WarmUpEndpoints(node, api.events(), context.cells(), metricRegistry, time);
+    this.providerLimits =
+        new ProviderLimitExchange(
+            new LimitSharing(context.payments().providers()::rateLimit),
+            node.cluster().map(ClusterParticipant::adminClient).orElse(null),
+            context.cells(),
+            time);
     this.cluster =
         new ClusterEndpoints(
             new NodeReporter(
@@ -126,7 +136,8 @@ final class HttpStack implements AutoCloseable {
             drain.standaloneDrain(),
             time,
             context.cells(),
-            warmUp);
+            warmUp,
+            providerLimits);
     Stream.of(cluster.routes(), warmUp.routes(), new BackupEndpoints(node, backup).routes())
         .flatMap(List::stream)
         .forEach(route -> routes.add(route.withScopeCheck(keys)));
@@ -193,6 +204,7 @@ final class HttpStack implements AutoCloseable {
     }
     this.metricsPort = new MetricsPort(listeners, metricRegistry);
     cellPort.start(context.cells(), listeners);
+    providerLimits.start(context.scheduler());
   }
 
   private Handler<HttpServerRequest> pageHandler(
@@ -259,6 +271,7 @@ final class HttpStack implements AutoCloseable {
     listeners.close();
     liveThreads.shutdown();
     cluster.close();
+    providerLimits.close();
     api.close();
     ports.close();
   }

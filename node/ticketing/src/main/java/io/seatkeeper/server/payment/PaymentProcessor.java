@@ -12,6 +12,7 @@ import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.method.RefundProgress;
+import io.seatkeeper.server.payment.pacing.PaymentSlots;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
@@ -40,6 +41,8 @@ public final class PaymentProcessor implements AutoCloseable {
 
   private static final int MAX_ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 200;
+  private static final int CONCURRENT_CHECKS = 64;
+  private static final int CHECK_SECONDS = 2;
   private static final int MAX_REFRESHED = 10_000;
   private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -56,7 +59,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private final Refunds refunds;
   private final RefundCheck refundCheck;
   private final PaymentScheduler scheduler;
-  private final PendingPaymentChecks pendingChecks = new PendingPaymentChecks(this::tryReconcile);
+  private final PendingPaymentChecks pendingChecks;
   private final InFlightPayments payments;
   private final List<PaymentProvider.Listening> listening = new ArrayList<>();
   private final AtomicLong unanswered = new AtomicLong();
@@ -91,7 +94,13 @@ public final class PaymentProcessor implements AutoCloseable {
     this.refundCheck = new RefundCheck(orders, settings);
     this.scheduler = new PaymentScheduler(orders, providers, settings.mostUnderWay(), clock);
     this.payments = new InFlightPayments(scheduler);
+    this.pendingChecks = new PendingPaymentChecks(this::tryReconcile, newCheckSlots());
     listening.addAll(providers.listen(each -> each.listen(this::reconcileLater)));
+  }
+
+  /** Returns a limit for payments that are checked in the background at once. */
+  PaymentSlots newCheckSlots() {
+    return new PaymentSlots(CONCURRENT_CHECKS, CHECK_SECONDS, providers::paymentsPerSecond);
   }
 
   /** The number of payments that callers are currently waiting for. */
@@ -187,6 +196,9 @@ public final class PaymentProcessor implements AutoCloseable {
       return ReconcileResult.ON_HOLD;
     }
     OrderContext ordered = orders.find(name);
+    if (ordered != null && isPollDeferred(name, ordered)) {
+      return ReconcileResult.RECONCILED;
+    }
     OfflinePayment own = ordered == null ? null : OfflinePayment.of(ordered.order());
     if (ordered == null || own == null) {
       return reconcileWithProvider(name);
@@ -197,6 +209,14 @@ public final class PaymentProcessor implements AutoCloseable {
     return ordered.order().annotations().attempt().isNone()
         ? ReconcileResult.NO_PAYMENT
         : reconcileWithProvider(name);
+  }
+
+  private boolean isPollDeferred(OrderName name, OrderContext ordered) {
+    PaymentProvider provider = providers.of(ordered.mode());
+    return provider != null
+        && ordered.order().state() == OrderState.OPEN
+        && !ordered.order().annotations().attempt().isNone()
+        && provider.defersPoll(Charge.of(name, ordered));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.seatkeeper.server.payment;
 import io.seatkeeper.core.order.PaymentAttempt;
 import io.seatkeeper.server.payment.method.MerchantAccount;
 import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.payment.pacing.SharedLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -193,6 +194,19 @@ public interface PaymentProvider {
    */
   default Duration pace() {
     return Duration.ZERO;
+  }
+
+  /** The account's rate limit, which the nodes divide among themselves; null for none. */
+  default @Nullable SharedLimit rateLimit() {
+    return null;
+  }
+
+  /**
+   * Whether to leave out a routine check of an open order whose buyer was sent to a bank, to save
+   * the provider's rate limit. The next check is due within a minute. Returns immediately.
+   */
+  default boolean defersPoll(Charge charge) {
+    return false;
   }
 
   /**

@@ -7,11 +7,11 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.PaymentProcessor.ReconcileResult;
 import io.seatkeeper.server.payment.ReconciliationSchedule.Urgency;
+import io.seatkeeper.server.payment.pacing.PaymentSlots;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,6 @@ public final class PaymentReconciler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentReconciler.class);
 
   private static final String NAME = "payment-settler";
-  private static final int MAX_CONCURRENT = 64;
 
   /** One in this many orders is taken from those that would otherwise wait while others are due. */
   private static final int LOW_PRIORITY_EVERY = 8;
@@ -41,7 +40,7 @@ public final class PaymentReconciler implements AutoCloseable {
   private final ShardRouter.PerShard<ReconciliationSchedule> schedules;
   private final long intervalMillis;
   private final AtomicLong queries = new AtomicLong();
-  private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
+  private final PaymentSlots slots;
   private @Nullable ScheduledTask task;
 
   /** The number of orders started; only the reconciler's thread counts them. */
@@ -56,6 +55,7 @@ public final class PaymentReconciler implements AutoCloseable {
       ShardRouter shards, PaymentProcessor payments, Duration settleAfter, TimeSource time) {
     this.time = time;
     this.payments = payments;
+    this.slots = payments.newCheckSlots();
     this.schedules =
         shards.attach(
             shard -> new ReconciliationSchedule(shard, settleAfter, time),
@@ -91,7 +91,7 @@ public final class PaymentReconciler implements AutoCloseable {
   private void fillSlots(long untilNanos) throws InterruptedException {
     long leftNanos = untilNanos - time.nanos();
     while (leftNanos > 0) {
-      if (slots.tryAcquire(leftNanos, TimeUnit.NANOSECONDS) && !startNextDue()) {
+      if (slots.tryAcquire(leftNanos) && !startNextDue()) {
         slots.release();
         time.sleepUntil(untilNanos);
       }

@@ -4,13 +4,13 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentQueue.Entry;
+import io.seatkeeper.server.payment.pacing.PaymentSlots;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.problem.Problems;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +31,16 @@ final class PaymentScheduler implements AutoCloseable {
   /** The same threshold, as a divisor of the extension. */
   private static final int THRESHOLD_DIVISOR = 6;
 
+  /** Payments may take this long without lowering the rate at which others start. */
+  private static final int PAYMENT_SECONDS = 10;
+
   /** Shorter waits are not shown to the buyer. */
   private static final long SOON_MILLIS = 2_000;
 
   private final PaymentOrderAccess orders;
   private final Providers providers;
   private final PaymentClock clock;
-  private final Semaphore slots;
+  private final PaymentSlots slots;
   private final Map<Mode, PaymentQueue> queues = new ConcurrentHashMap<>();
   private final Map<OrderName, Entry> entries = new ConcurrentHashMap<>();
   private volatile boolean closed;
@@ -47,7 +50,7 @@ final class PaymentScheduler implements AutoCloseable {
     this.orders = orders;
     this.providers = providers;
     this.clock = clock;
-    this.slots = new Semaphore(maxInFlight);
+    this.slots = new PaymentSlots(maxInFlight, PAYMENT_SECONDS, providers::paymentsPerSecond);
   }
 
   private long paceNanos(Mode mode) {
@@ -108,9 +111,12 @@ final class PaymentScheduler implements AutoCloseable {
     }
   }
 
-  private boolean isOrderOpen(OrderName name) {
+  /** An order with an attempt stays open, but another node has already started its payment. */
+  private boolean needsTurn(OrderName name) {
     OrderContext ordered = orders.find(name);
-    return ordered != null && ordered.order().state() == OrderState.OPEN;
+    return ordered != null
+        && ordered.order().state() == OrderState.OPEN
+        && ordered.order().annotations().attempt().isNone();
   }
 
   /**
@@ -142,8 +148,7 @@ final class PaymentScheduler implements AutoCloseable {
     boolean payable = ordered.order().state() == OrderState.OPEN && !ordered.order().isFree();
     return payable && !closed && paceNanos(ordered.mode()) > 0
         ? queues.computeIfAbsent(
-            ordered.mode(),
-            mode -> new PaymentQueue(() -> paceNanos(mode), this::isOrderOpen, clock))
+            ordered.mode(), mode -> new PaymentQueue(() -> paceNanos(mode), this::needsTurn, clock))
         : null;
   }
 
@@ -199,7 +204,7 @@ final class PaymentScheduler implements AutoCloseable {
   /**
    * Waits for an entry's turn, and extends the order before it expires.
    *
-   * @return whether the order is still open
+   * @return whether the payment is still to be started
    */
   private boolean waitInQueue(OrderName name, Entry place) throws InterruptedException {
     boolean prolonged = false;
@@ -214,7 +219,7 @@ final class PaymentScheduler implements AutoCloseable {
                   Math.min(leftMillis / 2, SOON_MILLIS))
               : leftMillis + 1;
       if (place.await(clock.realNanos(TimeUnit.MILLISECONDS.toNanos(millis)))) {
-        return isOrderOpen(name);
+        return needsTurn(name);
       }
       ordered = orders.find(name);
       if (more && ordered != null && ordered.remainingMillis() > 0) {

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.server.payment.pacing.PaymentSlots;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -15,7 +16,6 @@ import org.slf4j.LoggerFactory;
 final class PendingPaymentChecks implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PendingPaymentChecks.class);
   private static final int MAX_PENDING = 10_000;
-  private static final int MAX_CONCURRENT = 64;
   private static final long PAUSE_MILLIS = 1_000;
 
   /** Caps the backoff at about nine minutes. */
@@ -29,7 +29,7 @@ final class PendingPaymentChecks implements AutoCloseable {
   /** One permit for each notification since the order was last checked. */
   private final Map<OrderName, Semaphore> hints = new ConcurrentHashMap<>();
 
-  private final Semaphore slots = new Semaphore(MAX_CONCURRENT, true);
+  private final PaymentSlots slots;
   private volatile boolean closed;
 
   @FunctionalInterface
@@ -38,7 +38,8 @@ final class PendingPaymentChecks implements AutoCloseable {
     boolean check(OrderName order) throws InterruptedException;
   }
 
-  PendingPaymentChecks(Checker checker) {
+  PendingPaymentChecks(Checker checker, PaymentSlots slots) {
+    this.slots = slots;
     this.checker = checker;
   }
 

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.problem.ProblemException;
@@ -63,7 +64,7 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
   public void payment(OrderName order, Standing seen) {
     PeriodicTask.after(
         time,
-        GRACE_MILLIS,
+        completesRedirect(order, seen) ? 0 : GRACE_MILLIS,
         () -> {
           try {
             if (orders.isInAnotherCell(order)) {
@@ -79,6 +80,21 @@ public final class ProviderEventHandler implements PaymentNews, AutoCloseable {
             reconcileLater.accept(order);
           }
         });
+  }
+
+  /** No node is working on such a payment, so there is nothing to wait for. */
+  private boolean completesRedirect(OrderName order, Standing seen) {
+    if (!(seen instanceof Standing.Taken(String payment))) {
+      return false;
+    }
+    try {
+      OrderContext ordered = orders.isInAnotherCell(order) ? null : orders.find(order);
+      return ordered != null
+          && ordered.order().state() == OrderState.OPEN
+          && ordered.order().annotations().attempt().payment().equals(payment);
+    } catch (ProblemException _) {
+      return false;
+    }
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment;
 
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.payment.pacing.SharedLimit;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
@@ -76,6 +77,22 @@ public final class Providers {
   public @Nullable PaymentProvider of(Mode mode) {
     ProviderChoice.Selection chosen = choice(mode).selection();
     return chosen == null || isFixed(mode) ? configuredProvider(mode) : chosen.provider();
+  }
+
+  /** The rate limit of a mode's provider; null for none. */
+  public @Nullable SharedLimit rateLimit(Mode mode) {
+    PaymentProvider provider = of(mode);
+    return provider == null ? null : provider.rateLimit();
+  }
+
+  /** The highest rate limit among the providers; 0 if none has one. */
+  int paymentsPerSecond() {
+    return Math.max(paymentsPerSecond(Mode.TEST), paymentsPerSecond(Mode.LIVE));
+  }
+
+  private int paymentsPerSecond(Mode mode) {
+    SharedLimit limit = rateLimit(mode);
+    return limit == null ? 0 : limit.paymentsPerSecond();
   }
 
   /**

@@ -13,6 +13,7 @@ import io.seatkeeper.testbed.bench.QueueBenchCommand;
 import io.seatkeeper.testbed.bench.WatchersBenchCommand;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.payments.StripeBenchCommand;
 import io.seatkeeper.testbed.purchase.OpeningBenchCommand;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
 import io.seatkeeper.testbed.purchase.ScaleBenchCommand;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Spec;
       OpeningBenchCommand.class,
       ReportCommand.class,
       ScaleBenchCommand.class,
+      StripeBenchCommand.class,
       TourBenchCommand.class,
       WatchersBenchCommand.class,
       YearsBenchCommand.class

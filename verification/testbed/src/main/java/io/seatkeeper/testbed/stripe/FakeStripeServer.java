@@ -13,6 +13,7 @@ import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,6 +49,7 @@ public final class FakeStripeServer implements AutoCloseable {
   private final FakeStripeAccount account;
   private final FakeStripeDashboard dashboard = new FakeStripeDashboard();
   private volatile boolean restricted;
+  private volatile Duration latency = Duration.ZERO;
   private volatile String secretKey;
   private final Map<String, StoredResponse> storedResponses = new HashMap<>();
   private final Queue<FailureMode> queuedFailures = new ConcurrentLinkedQueue<>();
@@ -257,7 +259,7 @@ public final class FakeStripeServer implements AutoCloseable {
     account.setMinAmount(amount);
   }
 
-  /** Sets the rate limit for each kind of call. */
+  /** Sets the rate limit for each kind of call. All kinds together get four times as many. */
   public void limit(int callsPerSecond) {
     limit(callsPerSecond, System::nanoTime);
   }
@@ -265,6 +267,11 @@ public final class FakeStripeServer implements AutoCloseable {
   /** The same in seconds of another clock. */
   public void limit(int callsPerSecond, LongSupplier clockNanos) {
     limit = new FakeStripeRateLimit(callsPerSecond, clockNanos);
+  }
+
+  /** Sets the response time of API calls, half of which passes before they take effect. */
+  public void setLatency(Duration other) {
+    latency = other;
   }
 
   /** Nothing goes wrong from now on. */
@@ -323,6 +330,7 @@ public final class FakeStripeServer implements AutoCloseable {
       return;
     }
     calls.add(method + " " + path);
+    travel();
     if (!("Bearer " + secretKey).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       send(
           exchange,
@@ -444,8 +452,19 @@ public final class FakeStripeServer implements AutoCloseable {
     return form;
   }
 
-  private static void send(HttpExchange exchange, FakeStripeResponse answer, boolean again)
+  private void travel() {
+    try {
+      if (latency.isPositive()) {
+        Thread.sleep(latency.dividedBy(2));
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void send(HttpExchange exchange, FakeStripeResponse answer, boolean again)
       throws IOException {
+    travel();
     byte[] body = answer.json();
     exchange.getResponseHeaders().add("Content-Type", "application/json");
     exchange.getResponseHeaders().add("Request-Id", "req_" + Integer.toHexString(body.length));

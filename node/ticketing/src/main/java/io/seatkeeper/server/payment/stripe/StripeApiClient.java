@@ -32,17 +32,16 @@ import com.stripe.service.RefundService;
 import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.PaymentClock;
 import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.payment.stripe.StripePacing.Endpoint;
 import io.seatkeeper.server.retry.RetryAfter;
 import io.seatkeeper.server.retry.RetryPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -82,31 +81,19 @@ final class StripeApiClient {
   private static final String DIFFERENCES_TAKEN =
       "status:'succeeded' AND metadata['" + KIND + "']:'difference' AND created>";
 
+  static {
+    // The library uses the JDK's connection pool, which keeps only five idle connections unless
+    // this property is set before its first use. A rush would need a TLS handshake for most calls.
+    System.getProperties().putIfAbsent("http.maxConnections", "2048");
+  }
+
   private final PaymentIntentService intents;
   private final RefundService refunds;
   private final EventService events;
-  private final Map<Kind, StripeRateLimiter> limiters = new EnumMap<>(Kind.class);
+  private final StripePacing pacing;
   private final PaymentClock clock;
   private final AccountErrorCounter counter;
   private final IdempotencyKeySequence keys;
-
-  /** The kinds of call that Stripe rate-limits separately. */
-  private enum Kind {
-    CREATE,
-    CONFIRM,
-    CAPTURE,
-    CANCEL,
-    READ,
-    REFUND,
-    SEARCH,
-    EVENTS
-  }
-
-  /** The calls that every payment needs once. */
-  private static final List<Kind> PAYMENT_CALLS = List.of(Kind.CREATE, Kind.CONFIRM, Kind.CAPTURE);
-
-  /** A shorter wait does not count as a backlog. */
-  private static final long BACKLOG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   @FunctionalInterface
   interface Call<T> {
@@ -116,7 +103,7 @@ final class StripeApiClient {
   StripeApiClient(
       StripeKeys keys,
       String address,
-      int callsPerSecond,
+      StripePacing pacing,
       PaymentClock clock,
       AccountErrorCounter counter) {
     this.clock = clock;
@@ -126,9 +113,7 @@ final class StripeApiClient {
     this.intents = client.v1().paymentIntents();
     this.refunds = client.v1().refunds();
     this.events = client.v1().events();
-    for (Kind kind : Kind.values()) {
-      limiters.put(kind, new StripeRateLimiter(callsPerSecond, clock));
-    }
+    this.pacing = pacing;
   }
 
   /** The library does not retry, because its pauses ignore interrupts. */
@@ -143,9 +128,9 @@ final class StripeApiClient {
   }
 
   /** Makes a rate-limited call, and retries if Stripe was busy: such a call had no effect. */
-  private <T> T callWithRetry(Kind kind, Call<T> call)
+  private <T> T callWithRetry(Endpoint kind, Call<T> call)
       throws StripeException, InterruptedException {
-    StripeRateLimiter limiter = Objects.requireNonNull(limiters.get(kind));
+    StripeRateLimiter limiter = pacing.limiter(kind);
     for (int tried = 1; true; tried++) {
       limiter.await();
       Duration delay;
@@ -178,41 +163,18 @@ final class StripeApiClient {
             response.headers().firstValue(RetryAfter.HEADER).orElse(null), clock.instant());
   }
 
-  private void countAccountError(Kind kind, StripeException e) {
+  private void countAccountError(Endpoint kind, StripeException e) {
     // Without the right to read events one can sell.
     if (AccountErrorCounter.isKeyError(e)
-        && !(kind == Kind.EVENTS && e instanceof PermissionException)) {
+        && !(kind == Endpoint.EVENTS && e instanceof PermissionException)) {
       counter.onKeyRejected(e);
-    } else if (kind == Kind.CREATE && e instanceof InvalidRequestException refused) {
+    } else if (kind == Endpoint.CREATE && e instanceof InvalidRequestException refused) {
       counter.onPaymentRejected(refused);
     }
   }
 
   private static @Nullable Integer status(StripeException e) {
     return e.getStatusCode();
-  }
-
-  /** The time that a new payment would wait for the rate limiters. */
-  long waitMillis() {
-    return Math.max(waitMillis(Kind.CREATE), waitMillis(Kind.CONFIRM));
-  }
-
-  /**
-   * The minimum interval between the starts of two payments. Waiting calls go first, so that new
-   * payments do not delay captures for booked seats.
-   */
-  Duration paymentInterval() {
-    long nanos = 0;
-    for (Kind kind : PAYMENT_CALLS) {
-      StripeRateLimiter limiter = Objects.requireNonNull(limiters.get(kind));
-      long backlogNanos = TimeUnit.MILLISECONDS.toNanos(limiter.waitMillis()) - BACKLOG_NANOS;
-      nanos = Math.max(nanos, Math.max(limiter.intervalNanos(), backlogNanos));
-    }
-    return Duration.ofNanos(nanos);
-  }
-
-  private long waitMillis(Kind kind) {
-    return Objects.requireNonNull(limiters.get(kind)).waitMillis();
   }
 
   /**
@@ -237,21 +199,21 @@ final class StripeApiClient {
         keys.sendOnce(
             charge.idempotencyId() + ":create",
             0,
-            key -> callWithRetry(Kind.CREATE, () -> intents.create(params.build(), key)));
+            key -> callWithRetry(Endpoint.CREATE, () -> intents.create(params.build(), key)));
     boolean repeated = IdempotencyKeySequence.isReplayed(made.getLastResponse());
     // A repeated answer is the first one, whatever has become of the payment since.
     return repeated ? fetchPayment(made.getId()) : made;
   }
 
   PaymentIntent fetchPayment(String payment) throws StripeException, InterruptedException {
-    return callWithRetry(Kind.READ, () -> intents.retrieve(payment));
+    return callWithRetry(Endpoint.READ, () -> intents.retrieve(payment));
   }
 
   PaymentIntent fetchPaymentWithMethod(String payment)
       throws StripeException, InterruptedException {
     PaymentIntentRetrieveParams params =
         PaymentIntentRetrieveParams.builder().addExpand(METHOD).build();
-    return callWithRetry(Kind.READ, () -> intents.retrieve(payment, params));
+    return callWithRetry(Endpoint.READ, () -> intents.retrieve(payment, params));
   }
 
   /**
@@ -279,11 +241,11 @@ final class StripeApiClient {
       }
       params.setPaymentMethodOptions(options.build());
     }
-    return callWithRetry(Kind.CONFIRM, () -> intents.confirm(payment, params.build()));
+    return callWithRetry(Endpoint.CONFIRM, () -> intents.confirm(payment, params.build()));
   }
 
   PaymentIntent capture(String payment) throws StripeException, InterruptedException {
-    return callWithRetry(Kind.CAPTURE, () -> intents.capture(payment));
+    return callWithRetry(Endpoint.CAPTURE, () -> intents.capture(payment));
   }
 
   PaymentIntent cancel(String payment) throws StripeException, InterruptedException {
@@ -291,14 +253,14 @@ final class StripeApiClient {
         PaymentIntentCancelParams.builder()
             .setCancellationReason(CancellationReason.ABANDONED)
             .build();
-    return callWithRetry(Kind.CANCEL, () -> intents.cancel(payment, params));
+    return callWithRetry(Endpoint.CANCEL, () -> intents.cancel(payment, params));
   }
 
   /** All refunds of a payment, the newest first. */
   List<Refund> listRefunds(String payment) throws StripeException, InterruptedException {
     RefundListParams params =
         RefundListParams.builder().setPaymentIntent(payment).setLimit(PAGE).build();
-    return callWithRetry(Kind.READ, () -> refunds.list(params)).getData();
+    return callWithRetry(Endpoint.LIST, () -> refunds.list(params)).getData();
   }
 
   /** Refunds the remainder of a payment. Stripe rejects a second such refund. */
@@ -317,7 +279,7 @@ final class StripeApiClient {
   private Refund refund(RefundCreateParams params, String name, long graceNanos)
       throws StripeException, InterruptedException {
     return keys.sendOnce(
-        name, graceNanos, key -> callWithRetry(Kind.REFUND, () -> refunds.create(params, key)));
+        name, graceNanos, key -> callWithRetry(Endpoint.REFUND, () -> refunds.create(params, key)));
   }
 
   /**
@@ -344,7 +306,7 @@ final class StripeApiClient {
     do {
       PaymentIntentSearchParams params =
           PaymentIntentSearchParams.builder().setQuery(query).setLimit(PAGE).setPage(next).build();
-      found = callWithRetry(Kind.SEARCH, () -> intents.search(params));
+      found = callWithRetry(Endpoint.SEARCH, () -> intents.search(params));
       all.addAll(found.getData());
       next = found.getNextPage();
     } while (Boolean.TRUE.equals(found.getHasMore()));
@@ -373,7 +335,7 @@ final class StripeApiClient {
       params.setStartingAfter(before);
     }
     String text =
-        callWithRetry(Kind.EVENTS, () -> events.list(params.build())).getLastResponse().body();
+        callWithRetry(Endpoint.EVENTS, () -> events.list(params.build())).getLastResponse().body();
     return StripeFields.parse(text.getBytes(UTF_8));
   }
 
@@ -423,7 +385,8 @@ final class StripeApiClient {
     List<T> all = new ArrayList<>();
     StripeCollection<T> page;
     do {
-      page = callWithRetry(Kind.READ, pages.apply(all.isEmpty() ? null : all.getLast().getId()));
+      page =
+          callWithRetry(Endpoint.LIST, pages.apply(all.isEmpty() ? null : all.getLast().getId()));
       all.addAll(page.getData());
     } while (Boolean.TRUE.equals(page.getHasMore()) && !page.getData().isEmpty());
     return all;

@@ -27,6 +27,7 @@ import io.seatkeeper.server.payment.Standing.Unknown;
 import io.seatkeeper.server.payment.UnansweredException;
 import io.seatkeeper.server.payment.method.MerchantAccount;
 import io.seatkeeper.server.payment.method.PaymentMethod;
+import io.seatkeeper.server.payment.pacing.SharedLimit;
 import io.seatkeeper.server.payment.stripe.PaymentStatusCache.CachedPayment;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,6 +60,8 @@ public final class StripeProvider implements PaymentProvider {
   private final MerchantAccount account;
   private final TimeSource time;
   private final AccountErrorCounter counter;
+  private final StripePacing pacing;
+  private final RedirectPolls polls;
   private final StripeApiClient client;
   private final StripeRefunds refunds;
   private final StripePaymentIntents intents;
@@ -79,9 +82,9 @@ public final class StripeProvider implements PaymentProvider {
     this.mode = settings.keys().mode();
     this.cardForm = settings.cardForm();
     this.account = new StripeAccount(settings);
-    this.client =
-        new StripeApiClient(
-            settings.keys(), settings.api(), settings.callsPerSecond(), clock, counter);
+    this.pacing = new StripePacing(settings.callsPerSecond(), clock);
+    this.polls = new RedirectPolls(pacing::hasSpareReads, time);
+    this.client = new StripeApiClient(settings.keys(), settings.api(), pacing, clock, counter);
     this.refunds = new StripeRefunds(client);
     this.intents = new StripePaymentIntents(mode, counter, client, refunds, cache);
     this.sweep =
@@ -225,7 +228,7 @@ public final class StripeProvider implements PaymentProvider {
       return its.standing();
     }
     String begun = its == null ? "" : its.payment();
-    if (client.waitMillis() > maxBacklogMillis(charge)) {
+    if (pacing.waitMillis() > maxBacklogMillis(charge)) {
       cache.invalidate(charge.name(), begun);
       return new Pending();
     }
@@ -310,7 +313,18 @@ public final class StripeProvider implements PaymentProvider {
 
   @Override
   public Duration pace() {
-    return client.paymentInterval();
+    return pacing.paymentInterval();
+  }
+
+  @Override
+  public SharedLimit rateLimit() {
+    return pacing;
+  }
+
+  @Override
+  public boolean defersPoll(Charge charge) {
+    CachedPayment its = cache.get(charge.name());
+    return (its == null || its.standing() == null) && polls.defers(charge);
   }
 
   @Override
@@ -367,6 +381,7 @@ public final class StripeProvider implements PaymentProvider {
     if (fault != null) {
       return fault;
     }
+    polls.onWebhook();
     try {
       events.handleAsync(StripeFields.parse(body));
     } catch (IllegalArgumentException e) {

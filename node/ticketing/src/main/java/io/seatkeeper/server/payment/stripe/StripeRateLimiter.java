@@ -4,20 +4,23 @@ import io.seatkeeper.server.payment.PaymentClock;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Paces calls to the account's limit per second, because calls that Stripe rejects must be retried
- * and take others with them. Several nodes share an account, so each runs at the rate that Stripe
- * last accepted, and speeds up slightly when nothing was rejected.
+ * Paces one kind of call to this node's share of the account's limit, because calls that Stripe
+ * rejects must be retried and take others with them. Other programs may use the account too, so it
+ * slows down after rejections, and speeds up slightly when there were none.
  */
 final class StripeRateLimiter {
   /**
-   * The share of the limit that is used: at the very limit, some calls would be rejected by chance.
+   * The part of the limit that is used: at the very limit, some calls would be rejected by chance.
    */
-  private static final double MAX_SHARE = 0.96;
+  private static final double MAX_USE = 0.96;
 
-  private static final double MIN_SHARE = 0.05;
+  /** Calls may bunch up by less than the unused part of a second's limit. */
+  private static final double BURST_SECONDS = 0.03;
 
-  /** The rate increase after a window without rejections, as a share of the maximum. */
-  private static final double INCREASE_SHARE = 0.03;
+  private static final double MIN_THROTTLE = 0.05;
+
+  /** The throttle's increase after a window without rejections. */
+  private static final double THROTTLE_STEP = 0.03;
 
   /** The rate at most halves in one step, because a window may be bad by chance. */
   private static final double MIN_DECREASE_FACTOR = 0.5;
@@ -25,43 +28,100 @@ final class StripeRateLimiter {
   /** A window has at least this many calls, and lasts at least a second. */
   private static final int MIN_WINDOW_CALLS = 10;
 
+  /** A node asks for more than it uses, so that its share can grow. */
+  private static final double HEADROOM = 1.1;
+
   private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A waiting call notices a new rate within this time. */
+  private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final double maxPerSecond;
   private final PaymentClock clock;
-  private double perSecond;
-  private long nextNanos;
+  private double share = 1;
+  private double throttle = 1;
+
+  /** The number of calls that have arrived. */
+  private long arrived;
+
+  /** The number of calls that could have started by {@link #allowedNanos}. */
+  private double allowed = 1;
+
+  private long allowedNanos;
   private long windowStartNanos;
   private int responses;
   private int rejections;
+  private Sample lastSample;
+  private Sample sampleBefore;
+
+  private record Sample(long nanos, long arrived) {}
 
   StripeRateLimiter(int callsPerSecond, PaymentClock clock) {
-    this.maxPerSecond = MAX_SHARE * callsPerSecond;
+    this.maxPerSecond = MAX_USE * callsPerSecond;
     this.clock = clock;
-    this.perSecond = maxPerSecond;
-    this.nextNanos = clock.nanos();
-    this.windowStartNanos = nextNanos;
+    this.allowedNanos = clock.nanos();
+    this.windowStartNanos = allowedNanos;
+    this.lastSample = new Sample(allowedNanos, 0);
+    this.sampleBefore = lastSample;
   }
 
   /** Waits for a slot, in order of arrival. */
   void await() throws InterruptedException {
-    clock.pause(reserveSlot());
+    long number = arrive();
+    for (long nanos = nanosUntil(number); nanos > 0; nanos = nanosUntil(number)) {
+      clock.pause(Math.min(nanos, RECHECK_NANOS));
+    }
   }
 
-  private synchronized long reserveSlot() {
+  /** Returns the call's number. */
+  synchronized long arrive() {
+    catchUp();
+    return ++arrived;
+  }
+
+  /** The time until a call may start, at the current rate. */
+  synchronized long nanosUntil(long number) {
+    catchUp();
+    return (long) Math.max(0, (number - allowed) * SECOND_NANOS / perSecond());
+  }
+
+  private void catchUp() {
     long now = clock.nanos();
-    long mine = nextNanos - now > 0 ? nextNanos : now;
-    nextNanos = mine + intervalNanos();
-    return mine - now;
+    double earned = perSecond() * (now - allowedNanos) / SECOND_NANOS;
+    allowed = Math.min(allowed + earned, arrived + Math.max(1, BURST_SECONDS * perSecond()));
+    allowedNanos = now;
   }
 
-  /** The wait for a call that arrives now. */
-  synchronized long waitMillis() {
-    return Math.max(0, TimeUnit.NANOSECONDS.toMillis(nextNanos - clock.nanos()));
+  private double perSecond() {
+    return maxPerSecond * throttle * share;
   }
 
-  synchronized long intervalNanos() {
-    return (long) (SECOND_NANOS / perSecond);
+  /** The time until all calls that are waiting have started. */
+  synchronized long backlogNanos() {
+    return nanosUntil(arrived);
+  }
+
+  /** The interval between calls at this node's share, or at a larger one. */
+  synchronized long intervalNanos(double leastShare) {
+    return (long) (SECOND_NANOS / (maxPerSecond * throttle * Math.max(share, leastShare)));
+  }
+
+  synchronized void setShare(double other) {
+    catchUp();
+    share = other;
+  }
+
+  /**
+   * The share that would sustain the rate since the last measurement but one, and clear the backlog
+   * in a second.
+   */
+  synchronized double measureDemand() {
+    catchUp();
+    long nanos = Math.max(1, allowedNanos - sampleBefore.nanos);
+    double recent = (double) (arrived - sampleBefore.arrived) * SECOND_NANOS / nanos;
+    sampleBefore = lastSample;
+    lastSample = new Sample(allowedNanos, arrived);
+    return (HEADROOM * recent + Math.max(0, arrived - allowed)) / (maxPerSecond * throttle);
   }
 
   /** Records whether a call was rate-limited, and adjusts the rate at the end of a window. */
@@ -72,12 +132,12 @@ final class StripeRateLimiter {
     if (responses < MIN_WINDOW_CALLS || now - windowStartNanos < SECOND_NANOS) {
       return;
     }
-    double share = (double) rejections / responses;
-    perSecond =
+    catchUp();
+    double accepted = 1 - (double) rejections / responses;
+    throttle =
         rejections == 0
-            ? Math.min(maxPerSecond, perSecond + INCREASE_SHARE * maxPerSecond)
-            : Math.max(
-                MIN_SHARE * maxPerSecond, perSecond * Math.max(MIN_DECREASE_FACTOR, 1 - share));
+            ? Math.min(1, throttle + THROTTLE_STEP)
+            : Math.max(MIN_THROTTLE, throttle * Math.max(MIN_DECREASE_FACTOR, accepted));
     windowStartNanos = now;
     responses = 0;
     rejections = 0;

@@ -12,7 +12,7 @@ import java.util.List;
  * @param keys the account's keys
  * @param api the URL of Stripe's API
  * @param script the URL from which buyers' pages load Stripe's script
- * @param callsPerSecond the account's rate limit for each kind of call
+ * @param callsPerSecond the account's rate limit for each endpoint, which all nodes share
  * @param sweepEvery the interval between sweeps for stale authorisations
  * @param eventsEvery the interval between polls for events that no webhook delivered
  */
@@ -23,13 +23,18 @@ public record StripeSettings(
     int callsPerSecond,
     Duration sweepEvery,
     Duration eventsEvery) {
+  /** Stripe's documented limit for each endpoint, in requests a second. */
+  public static final int DEFAULT_RATE_LIMIT = 25;
+
+  /** The highest limit that can be configured. */
+  public static final int MAX_RATE_LIMIT = 10_000;
+
   private static final String API = "https://api.stripe.com";
 
   /** Matches the API version that the library uses. */
   private static final String SCRIPT = "https://js.stripe.com/clover/stripe.js";
 
   private static final List<String> LINK = List.of("https://link.com", "https://*.link.com");
-  private static final int CALLS_PER_SECOND = 25;
   private static final Duration SWEEP_EVERY = Duration.ofMinutes(1);
   private static final Duration EVENTS_EVERY = Duration.ofMinutes(5);
 
@@ -38,7 +43,12 @@ public record StripeSettings(
 
   /** Settings for Stripe itself, with the rate limit that every account has. */
   public static StripeSettings of(StripeKeys keys) {
-    return new StripeSettings(keys, API, SCRIPT, CALLS_PER_SECOND, SWEEP_EVERY, EVENTS_EVERY);
+    return new StripeSettings(keys, API, SCRIPT, DEFAULT_RATE_LIMIT, SWEEP_EVERY, EVENTS_EVERY);
+  }
+
+  /** A copy with the rate limit that Stripe has granted. */
+  public StripeSettings withRateLimit(int otherCallsPerSecond) {
+    return withRateLimit(otherCallsPerSecond, sweepEvery);
   }
 
   /** A copy with a different rate limit and sweep interval. */

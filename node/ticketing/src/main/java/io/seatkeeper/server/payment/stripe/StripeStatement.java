@@ -55,12 +55,13 @@ public final class StripeStatement {
   public static List<ProviderPayment> paymentsSince(
       StripeSettings settings, Instant since, TimeSource time)
       throws IOException, InterruptedException {
+    PaymentClock clock = new PaymentClock(time, 1);
     StripeApiClient client =
         new StripeApiClient(
             settings.keys(),
             settings.api(),
-            settings.callsPerSecond(),
-            new PaymentClock(time, 1),
+            new StripePacing(settings.callsPerSecond(), clock),
+            clock,
             new AccountErrorCounter(time));
     try {
       return read(client, since);

@@ -56,6 +56,7 @@ public final class ClusterEndpoints implements AutoCloseable {
   private final TimeSource time;
   private final MetricRegistry metricRegistry;
   private final WarmUpEndpoints warmUp;
+  private final ProviderLimitExchange providerLimits;
   private final NodeReporter reporter;
   private final @Nullable ClusterAdminClient clusterAdminClient;
   private final AtomicBoolean standaloneDraining;
@@ -77,7 +78,9 @@ public final class ClusterEndpoints implements AutoCloseable {
       AtomicBoolean standaloneDraining,
       TimeSource time,
       Cells cells,
-      WarmUpEndpoints warmUp) {
+      WarmUpEndpoints warmUp,
+      ProviderLimitExchange providerLimits) {
+    this.providerLimits = providerLimits;
     this.metricRegistry = metricRegistry;
     this.warmUp = warmUp;
     this.reporter = reporter;
@@ -110,6 +113,7 @@ public final class ClusterEndpoints implements AutoCloseable {
       case CLUSTER_SUBJECT -> Json.type(Cluster.class).toJsonBytes(state.current());
       case REQUESTS_SUBJECT -> requestMetrics();
       case WarmUpEndpoints.SUBJECT -> warmUp.localReport(amount);
+      case ProviderLimitExchange.SUBJECT -> providerLimits.localReport();
       case ClusterState.SUBJECT -> state.localReport();
       case ClusterCommandRates.SUBJECT -> clusterCommandRates.localReport(amount);
       default -> throw new PeerRefusedException("This build does not report on " + subject + ".");

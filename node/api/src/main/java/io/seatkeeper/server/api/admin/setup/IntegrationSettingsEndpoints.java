@@ -33,6 +33,7 @@ import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.pacing.SharedLimit;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -278,10 +279,12 @@ final class IntegrationSettingsEndpoints {
 
   private CardState cardState(Mode mode) {
     CardForm form = pageSale.cardForm(mode);
+    SharedLimit limit = paymentSettings.providers().rateLimit(mode);
     return new CardState(
         settingSource(paymentSettings.providers().isFixed(mode), form != null),
         form == null ? null : form.key(),
-        form == null ? null : form.script());
+        form == null ? null : form.script(),
+        limit == null ? null : limit.paymentsPerSecond());
   }
 
   private AddressState addressState() {

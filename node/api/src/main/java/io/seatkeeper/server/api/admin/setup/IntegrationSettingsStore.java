@@ -173,7 +173,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     String webhook = sealing.open(orEmpty(stored.webhook()));
     return secret == null || secret.isEmpty() || webhook == null
         ? CardKeys.NONE
-        : new CardKeys(secret, stored.publishable(), webhook);
+        : new CardKeys(secret, stored.publishable(), webhook, stored.rateLimit());
   }
 
   /** Returns the keys with a function applied to their secrets. */
@@ -182,7 +182,8 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     return new CardKeys(
         change.apply(keys.secret()),
         keys.publishable(),
-        webhook == null ? null : change.apply(webhook));
+        webhook == null ? null : change.apply(webhook),
+        keys.rateLimit());
   }
 
   static MailAccount mapSecrets(MailAccount account, UnaryOperator<String> change) {
@@ -200,12 +201,14 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   CardKeys seal(String workspace, CardKeys typed) {
     CardKeys previous = cards.get(workspace, CARDS).record();
     String webhook = typed.webhook();
+    boolean sameAccount = previous.publishable().strip().equals(typed.publishable().strip());
     return new CardKeys(
         keyring.sealInPlaceOf(previous.secret(), typed.secret().strip()),
         typed.publishable(),
         webhook == null
             ? null
-            : keyring.sealInPlaceOf(orEmpty(previous.webhook()), webhook.strip()));
+            : keyring.sealInPlaceOf(orEmpty(previous.webhook()), webhook.strip()),
+        typed.rateLimit() == null && sameAccount ? previous.rateLimit() : typed.rateLimit());
   }
 
   /** The stored mail account without its password, if that is lost; otherwise null. */
@@ -239,7 +242,11 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
             keys.equals(CardKeys.NONE)
                 ? null
                 : StripeProvider.createSelection(
-                    StripeSettings.of(stripeKeys(keys)).withFake(fileSettings.stripeStandIn()),
+                    StripeSettings.of(stripeKeys(keys))
+                        .withRateLimit(
+                            Objects.requireNonNullElse(
+                                keys.rateLimit(), StripeSettings.DEFAULT_RATE_LIMIT))
+                        .withFake(fileSettings.stripeStandIn()),
                     scheduler));
     activeCardKeys.put(mode, keys);
     events.reloadAll();

@@ -4,6 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.payment.stripe.StripeSettings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -56,8 +57,14 @@ public final class SetupBodies {
       @ApiDoc("The publishable key.") @FieldLimits(min = 1, max = LINE) String publishable,
       @ApiDoc("The signing secret of a webhook to /v1/payments/webhook. Write-only.")
           @FieldLimits(max = LINE)
-          @Nullable String webhook) {
-    static final CardKeys NONE = new CardKeys("", "", null);
+          @Nullable String webhook,
+      @ApiDoc(
+              "The requests a second that Stripe allows the account on each endpoint; all nodes"
+                  + " share it. If omitted, it stays as it is while the publishable key does, and"
+                  + " is otherwise Stripe's default of 25.")
+          @FieldLimits(min = 1, max = StripeSettings.MAX_RATE_LIMIT)
+          @Nullable Integer rateLimit) {
+    static final CardKeys NONE = new CardKeys("", "", null, null);
 
     /** Keeps the keys out of logs. */
     @Override
@@ -148,7 +155,9 @@ public final class SetupBodies {
   public record CardState(
       @ApiDoc(BY) @FieldLimits(allowed = {"nobody", "owner", "configuration"}) String setBy,
       @ApiDoc("The publishable key.") @Nullable String publishable,
-      @ApiDoc("The URL from which pages load the provider's form.") @Nullable String script) {}
+      @ApiDoc("The URL from which pages load the provider's form.") @Nullable String script,
+      @ApiDoc("The account's rate limit, in requests a second on each endpoint.")
+          @Nullable Integer rateLimit) {}
 
   @Json
   @ResponseSchema

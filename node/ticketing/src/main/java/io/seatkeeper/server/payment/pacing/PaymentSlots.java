@@ -1,0 +1,74 @@
+package io.seatkeeper.server.payment.pacing;
+
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
+
+/**
+ * Limits the work in progress, in order of arrival. The limit grows with the provider's rate limit,
+ * because a fixed one would cap the rate of calls that take a while.
+ */
+public final class PaymentSlots {
+  private final int least;
+  private final int seconds;
+  private final IntSupplier paymentsPerSecond;
+  private final Permits permits = new Permits();
+  private volatile int capacity;
+
+  /** Exposes the method with which a semaphore shrinks. */
+  private static final class Permits extends Semaphore {
+    private static final long serialVersionUID = 1;
+
+    Permits() {
+      super(0, true);
+    }
+
+    void change(int difference) {
+      if (difference < 0) {
+        reducePermits(-difference);
+      } else {
+        release(difference);
+      }
+    }
+  }
+
+  /**
+   * @param least the number of slots at a low rate limit, or without one
+   * @param seconds how long each piece of work may take without lowering the rate
+   */
+  public PaymentSlots(int least, int seconds, IntSupplier paymentsPerSecond) {
+    this.least = least;
+    this.seconds = seconds;
+    this.paymentsPerSecond = paymentsPerSecond;
+  }
+
+  public void acquire() throws InterruptedException {
+    resize();
+    permits.acquire();
+  }
+
+  public boolean tryAcquire() {
+    resize();
+    return permits.tryAcquire();
+  }
+
+  public boolean tryAcquire(long nanos) throws InterruptedException {
+    resize();
+    return permits.tryAcquire(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  public void release() {
+    permits.release();
+  }
+
+  /** The owner may connect a provider, or change its limit, at any time. */
+  private void resize() {
+    int wanted = Math.max(least, seconds * paymentsPerSecond.getAsInt());
+    if (wanted != capacity) {
+      synchronized (this) {
+        permits.change(wanted - capacity);
+        capacity = wanted;
+      }
+    }
+  }
+}

@@ -1,0 +1,196 @@
+package io.seatkeeper.testbed.payments;
+
+import io.seatkeeper.testbed.load.EventSetup;
+import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.stripe.FakeStripeCard;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Buyers who keep the payment queue filled: whenever one has paid or left for the bank, the next
+ * one buys a seat on the same connection.
+ */
+final class RushBuyers {
+  static final int ORDERS_PER_EVENT = 5_000;
+  static final List<String> OFFERED = List.of("ideal");
+
+  /** The length of the queue that the buyers keep up. */
+  private static final Duration QUEUE = Duration.ofSeconds(2);
+
+  private static final int CALLS_PER_PAYMENT = 3;
+  private static final int READERS = 64;
+  private static final Duration POLL = Duration.ofSeconds(1);
+
+  /** A buyer gives up after this many requests, and the order counts as wrong. */
+  private static final int MAX_POLLS = 180;
+
+  private final FakeStripeServer stripe;
+  private final StripeBench.Nodes nodes;
+  private final StripeBench.Options options;
+  private final StripeBench.Method method;
+  private final List<String> events;
+  private final Map<String, Long> totals = new ConcurrentHashMap<>();
+  private final AtomicInteger begun = new AtomicInteger();
+  private final AtomicInteger paid = new AtomicInteger();
+  private final AtomicReference<@Nullable OnSaleException> failure = new AtomicReference<>();
+  private final List<EventSetup> connections = new ArrayList<>();
+  private final BlockingQueue<EventSetup> readers = new LinkedBlockingQueue<>();
+  private final ExecutorService payers = Executors.newVirtualThreadPerTaskExecutor();
+  private final ExecutorService waiters = Executors.newVirtualThreadPerTaskExecutor();
+  private volatile boolean ending;
+
+  @FunctionalInterface
+  private interface Errand {
+    void run() throws OnSaleException, InterruptedException;
+  }
+
+  RushBuyers(
+      FakeStripeServer stripe,
+      StripeBench.Nodes nodes,
+      StripeBench.Options options,
+      StripeBench.Method method,
+      List<String> events) {
+    this.stripe = stripe;
+    this.nodes = nodes;
+    this.options = options;
+    this.method = method;
+    this.events = events;
+  }
+
+  /** The number of buyers who are paying at any moment. */
+  static int count(StripeBench.Options options) {
+    Duration each = options.latency().multipliedBy(CALLS_PER_PAYMENT).plus(QUEUE);
+    return (int) (options.limit() * each.toMillis() / 1_000);
+  }
+
+  void start() throws InterruptedException {
+    for (int number = 0; number < READERS; number++) {
+      readers.add(connect(number));
+    }
+    int count = count(options);
+    for (int number = 0; number < count; number++) {
+      EventSetup connection = connect(number);
+      spawn(
+          payers,
+          () -> {
+            while (!ending) {
+              buy(connection);
+            }
+          });
+      // Nodes that are still cold would reject all buyers arriving in the same moment.
+      Thread.sleep(QUEUE.dividedBy(count));
+    }
+  }
+
+  private EventSetup connect(int number) {
+    EventSetup connection =
+        new EventSetup(nodes.urls().get(number % options.entrances()), nodes.secretKey());
+    connections.add(connection);
+    return connection;
+  }
+
+  private void spawn(ExecutorService threads, Errand errand) {
+    threads.execute(
+        () -> {
+          try {
+            errand.run();
+          } catch (OnSaleException e) {
+            failure.compareAndSet(null, e);
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          }
+        });
+  }
+
+  private void buy(EventSetup node) throws OnSaleException, InterruptedException {
+    String event = "/v1/events/" + events.get(begun.getAndIncrement() % events.size());
+    JsonObject order =
+        node.create(event + "/purchases", JsonObject.of("bestAvailable", JsonObject.of("count", 1)))
+            .getJsonObject("order");
+    totals.put(order.getString("order"), order.getLong("total"));
+    String path = event + "/orders/" + order.getString("order");
+    JsonObject payment = JsonObject.of("card", card());
+    for (int polls = 0; polls < MAX_POLLS; polls++) {
+      JsonObject answer = node.create(path + "/payment", payment);
+      String approval = answer.getString("approval");
+      if (approval != null) {
+        spawn(waiters, () -> payAtBank(path, approval));
+        return;
+      }
+      if (isOver(answer)) {
+        return;
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  private JsonObject card() {
+    return switch (method) {
+      case CARD -> JsonObject.of("number", stripe.token(FakeStripeCard.GOOD));
+      case REDIRECT ->
+          JsonObject.of(
+              "number", stripe.token("ideal", OFFERED, FakeStripeCard.GOOD), "methods", OFFERED);
+    };
+  }
+
+  private void payAtBank(String order, String approval)
+      throws OnSaleException, InterruptedException {
+    Thread.sleep(options.atBank());
+    stripe.approve(approval, true);
+    for (int polls = 0; polls < MAX_POLLS && !isOver(read(order)); polls++) {
+      Thread.sleep(POLL);
+    }
+  }
+
+  private JsonObject read(String order) throws OnSaleException, InterruptedException {
+    EventSetup node = readers.take();
+    try {
+      return new JsonObject(node.read(order));
+    } finally {
+      readers.add(node);
+    }
+  }
+
+  /** Whether the buyer stops asking. Counts the order if it is paid. */
+  private boolean isOver(JsonObject order) {
+    String state = order.getString("state");
+    if (state.equals("captured")) {
+      paid.incrementAndGet();
+    }
+    return !state.equals("open") && !state.equals("confirmed");
+  }
+
+  /** The number of buyers who have seen their order paid. */
+  int paidCount() {
+    return paid.get();
+  }
+
+  /**
+   * Lets everybody finish, and returns each order's total.
+   *
+   * @throws OnSaleException if a node has rejected a request
+   */
+  Map<String, Long> finish() throws OnSaleException {
+    ending = true;
+    payers.close();
+    waiters.close();
+    connections.forEach(EventSetup::close);
+    OnSaleException first = failure.get();
+    if (first != null) {
+      throw first;
+    }
+    return Map.copyOf(totals);
+  }
+}

@@ -1,0 +1,154 @@
+package io.seatkeeper.testbed.payments;
+
+import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.NumberBounds;
+import io.seatkeeper.server.payment.stripe.StripeSettings;
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
+import io.seatkeeper.testbed.cluster.LocalCluster;
+import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.BenchNode;
+import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.stripe.FakeStripeServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures how much of a Stripe account's rate limit becomes paid orders. */
+@Command(
+    name = "stripe",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    description = {
+      "Measures paid orders a second through a fake Stripe, on nodes that it starts on this"
+          + " machine. More buyers than the limit allows pay by card, and then by bank redirect.",
+      "The limit counts requests a second on each of Stripe's endpoints, for all nodes together. A"
+          + " payment needs at most one of each, so it is also the most payments a second."
+    },
+    exitCodeListHeading = "%nExit codes:%n",
+    exitCodeList = {
+      "0:each method reached 90%% of the limit, and every order was charged exactly once",
+      "1:a target was missed",
+      "2:invalid usage, or a request was rejected"
+    })
+public final class StripeBenchCommand implements Callable<Integer> {
+  @Option(
+      names = "--limit",
+      defaultValue = "500",
+      description = "Requests a second on each endpoint (default: ${DEFAULT-VALUE}).")
+  private int limit;
+
+  @Option(
+      names = "--latency",
+      paramLabel = "MILLIS",
+      defaultValue = "300",
+      description = "Stripe's response time (default: ${DEFAULT-VALUE}).")
+  private int latencyMillis;
+
+  @Option(
+      names = "--nodes",
+      defaultValue = "3",
+      description = "Number of nodes (default: ${DEFAULT-VALUE}).")
+  private int nodes;
+
+  @Option(
+      names = "--entrances",
+      paramLabel = "NODES",
+      description = "Number of nodes over which buyers are spread (default: all).")
+  private int entrances;
+
+  @Option(
+      names = "--methods",
+      split = ",",
+      defaultValue = "CARD,REDIRECT",
+      description = "The methods to measure (default: ${DEFAULT-VALUE}).")
+  private List<StripeBench.Method> methods = List.of();
+
+  @Option(
+      names = "--bank",
+      paramLabel = "SECONDS",
+      defaultValue = "20",
+      description = "Time that a redirected buyer spends at the bank (default: ${DEFAULT-VALUE}).")
+  private int bankSeconds;
+
+  @Option(
+      names = "--warm",
+      paramLabel = "SECONDS",
+      defaultValue = "45",
+      description = "Warm-up time for each method (default: ${DEFAULT-VALUE}).")
+  private int warmSeconds;
+
+  @Option(
+      names = "--seconds",
+      defaultValue = "20",
+      description = "Measurement time for each method (default: ${DEFAULT-VALUE}).")
+  private int seconds;
+
+  @Override
+  public Integer call() throws InterruptedException {
+    NumberBounds.check("--limit", limit, 1, StripeSettings.MAX_RATE_LIMIT);
+    NumberBounds.check("--latency", latencyMillis, 0, 3_000);
+    NumberBounds.check("--nodes", nodes, 1, 9);
+    NumberBounds.check("--entrances", entrances, 0, nodes);
+    NumberBounds.check("--bank", bankSeconds, 0, 600);
+    NumberBounds.check("--warm", warmSeconds, 0, 3_600);
+    NumberBounds.check("--seconds", seconds, 1, 3_600);
+    return NodeLauncher.runCommand("seatkeeper-stripe-", this::measure);
+  }
+
+  private int measure(NodeLauncher launcher)
+      throws OnSaleException, IOException, InterruptedException {
+    // With its defaults, the JDK's HTTP code would delay responses and close most connections.
+    System.setProperty("sun.net.httpserver.nodelay", "true");
+    System.setProperty("sun.net.httpserver.maxIdleConnections", "20000");
+    System.setProperty("http.maxConnections", "256");
+    FakeStripeServer stripe = new FakeStripeServer(StripeBench.SECRET);
+    ShutdownCleanup.Part stop = stripe::close;
+    launcher.cleanup().add(stop);
+    System.out.printf(
+        "Starting %s and a fake Stripe that takes %s ms and grants %s a second ...%n",
+        nodes == 1 ? "one node" : nodes + " nodes", latencyMillis, limit);
+    StripeBench bench =
+        new StripeBench(
+            stripe,
+            startNodes(launcher, "payments: {stripe-stand-in: '" + stripe.url() + "'}\n"),
+            new StripeBench.Options(
+                limit,
+                Duration.ofMillis(latencyMillis),
+                entrances == 0 ? nodes : entrances,
+                Duration.ofSeconds(bankSeconds),
+                Duration.ofSeconds(warmSeconds),
+                Duration.ofSeconds(seconds)));
+    bench.connect();
+    System.out.println(StripeBenchResult.HEADING);
+    boolean met = true;
+    for (StripeBench.Method method : methods.stream().distinct().toList()) {
+      StripeBenchResult result = bench.measure(method);
+      System.out.println(result.row());
+      met &= result.meetsTarget();
+    }
+    return met ? ExitCode.OK : ExitCode.NOT_VERIFIED;
+  }
+
+  private StripeBench.Nodes startNodes(NodeLauncher launcher, String settings)
+      throws IOException, InterruptedException {
+    if (nodes == 1) {
+      BenchNode node = launcher.startNode(List.of(), "", settings);
+      return new StripeBench.Nodes(
+          List.of(node.process().url()), node.secretKey(), List.of(node.process().pid()));
+    }
+    LocalCluster cluster =
+        launcher.prepareCluster(
+            nodes, 1, ClusterProcessFactory.forNodes(nodes).withSettings(settings), _ -> {});
+    cluster.start();
+    return new StripeBench.Nodes(
+        cluster.urls(),
+        cluster.secretKey(),
+        cluster.nodes().stream()
+            .map(node -> cluster.supervisor(node.name()).status().pid())
+            .toList());
+  }
+}
