@@ -54,6 +54,24 @@ class ConfigurationTest {
   }
 
   @Test
+  void shouldTakeStripesRateLimit() throws IOException {
+    Path keys =
+        Files.writeString(folder.resolve("keys"), "secret: sk_test_a\npublishable: pk_test_b");
+    Path file = file("payments: {stripe-keys: '%s', stripe-rate-limit: 500}".formatted(keys));
+
+    assertThat(Configuration.read(file).stripe().callsPerSecond()).isEqualTo(500);
+  }
+
+  @Test
+  void shouldRefuseARateLimitWithoutKeys() throws IOException {
+    Path file = file("payments: {stripe-rate-limit: 500}");
+
+    assertThatExceptionOfType(CommandException.class)
+        .isThrownBy(() -> Configuration.read(file))
+        .withMessageContaining("'payments.stripe-rate-limit' needs 'stripe-keys'");
+  }
+
+  @Test
   void shouldTakeTheAddressOfAnAlertmanager() throws IOException {
     Configuration configuration =
         Configuration.read(file("monitoring:\n  alertmanager: https://alerts.example/am/\n"));

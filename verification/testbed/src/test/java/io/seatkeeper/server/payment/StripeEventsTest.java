@@ -12,6 +12,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.Standing.AwaitsBuyer;
+import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
 import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
@@ -123,6 +124,44 @@ class StripeEventsTest {
     fakeStripeServer.approve(asked.secret(), true);
 
     Until.holds("the places are booked and paid", () -> state(order) == OrderState.CAPTURED);
+  }
+
+  private AwaitsBuyer redirect(OrderName order) {
+    Card token = new Card(fakeStripeServer.token("ideal", List.of("ideal"), FakeStripeCard.GOOD));
+    return (AwaitsBuyer)
+        node.payments.pay(order, token, List.of(PaymentMethod.IDEAL), "", null).join();
+  }
+
+  @Test
+  void shouldCompleteARedirectWithoutReadingItsPayment() {
+    OrderName order = house.open(1);
+
+    fakeStripeServer.approve(redirect(order).secret(), true);
+
+    Until.holds("the places are booked and paid", () -> state(order) == OrderState.CAPTURED);
+    assertThat(fakeStripeServer.calls())
+        .noneMatch(call -> call.startsWith("GET /v1/payment_intents/pi_"));
+  }
+
+  @Test
+  void shouldCheckASuccessThatIsNotOfTheOrdersAttempt() {
+    OrderName order = house.open(1);
+    String payment =
+        ((AwaitsBuyer) node.pay(order, FakeStripeCard.APPROVED)).secret().split("_secret", -1)[0];
+    byte[] event =
+        """
+        {"type":"payment_intent.succeeded","data":{"object":{"id":"%s","status":"succeeded",
+         "metadata":{"seatkeeper_event":"%s","seatkeeper_order":"%s"}}}}\
+        """
+            .formatted(payment, order.event(), order.reference())
+            .getBytes(UTF_8);
+
+    node.hear(fakeStripeServer.signature(SECRET, event), event);
+
+    Until.holds(
+        "the payment is read",
+        () -> fakeStripeServer.calls().contains("GET /v1/payment_intents/" + payment));
+    assertThat(state(order)).isEqualTo(OrderState.OPEN);
   }
 
   @Test

@@ -140,6 +140,26 @@ class ConnectionsTest {
         .doesNotContain("sesame", "sk_test_77", "whsec_88");
   }
 
+  private Response connectStripe(String publishable, String more) {
+    return put(
+        "/v1/connections/cards",
+        "{'secret':'sk_test_77','publishable':'" + publishable + "'" + more + "}");
+  }
+
+  @Test
+  void shouldKeepTheRateLimitForItsOwnAccountOnly() {
+    succeeded(connectStripe("pk_test_1", ",'rateLimit':500"));
+
+    assertThat(connectStripe("pk_test_1", "").body()).contains("\"rateLimit\":500}");
+    assertThat(connectStripe("pk_test_2", "").body()).contains("\"rateLimit\":25}");
+  }
+
+  @Test
+  void shouldRefuseARateLimitOfZero() {
+    assertThat(connectStripe("pk_test_1", ",'rateLimit':0").json("pointer"))
+        .isEqualTo("/rateLimit");
+  }
+
   @Test
   void shouldKeepThePasswordForItsOwnServerOnly() {
     succeeded(put(MAIL, ACCOUNT + ",'password':'open sesame'}"));
