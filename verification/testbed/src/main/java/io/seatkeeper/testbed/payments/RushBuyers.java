@@ -108,6 +108,7 @@ final class RushBuyers {
             errand.run();
           } catch (OnSaleException e) {
             failure.compareAndSet(null, e);
+            ending = true;
           } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
           }
@@ -122,7 +123,7 @@ final class RushBuyers {
     totals.put(order.getString("order"), order.getLong("total"));
     String path = event + "/orders/" + order.getString("order");
     JsonObject payment = JsonObject.of("card", card());
-    for (int polls = 0; polls < MAX_POLLS; polls++) {
+    for (int polls = 0; mayAsk(polls); polls++) {
       JsonObject answer = node.create(path + "/payment", payment);
       String approval = answer.getString("approval");
       if (approval != null) {
@@ -134,6 +135,10 @@ final class RushBuyers {
       }
       Thread.sleep(POLL);
     }
+  }
+
+  private boolean mayAsk(int polls) {
+    return polls < MAX_POLLS && failure.get() == null;
   }
 
   private JsonObject card() {
@@ -149,7 +154,7 @@ final class RushBuyers {
       throws OnSaleException, InterruptedException {
     Thread.sleep(options.atBank());
     stripe.approve(approval, true);
-    for (int polls = 0; polls < MAX_POLLS && !isOver(read(order)); polls++) {
+    for (int polls = 0; mayAsk(polls) && !isOver(read(order)); polls++) {
       Thread.sleep(POLL);
     }
   }

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ final class FakeStripeEvents {
 
   private final boolean live;
   private final List<Event> all = new ArrayList<>();
+  private final Map<String, Integer> places = new HashMap<>();
   private final List<Event> held = new ArrayList<>();
   private @Nullable Webhook webhook;
   private String secret = "";
@@ -84,6 +86,7 @@ final class FakeStripeEvents {
     body.put("data", data);
     body.put("request", null);
     Event event = new Event(body);
+    places.put(event.text("id"), all.size());
     all.add(event);
     if (webhook == null) {
       return;
@@ -132,20 +135,17 @@ final class FakeStripeEvents {
             .map(Map.Entry::getValue)
             .toList();
     boolean undelivered = "false".equals(form.get("delivery_success"));
-    List<Event> found =
-        all.reversed().stream()
-            .filter(event -> types.isEmpty() || types.contains(event.text("type")))
-            .filter(event -> !undelivered || (webhook != null && !event.delivered))
-            .toList();
     String after = form.get("ending_before");
     String before = form.get("starting_after");
     if ((after != null && indexOf(after) < 0) || (before != null && indexOf(before) < 0)) {
       return FakeStripeResponse.invalidRequest("resource_missing");
     }
+    int from = after == null ? 0 : indexOf(after) + 1;
+    int to = Math.max(from, before == null ? all.size() : indexOf(before));
     List<Event> wanted =
-        found.stream()
-            .filter(event -> after == null || indexOf(event.text("id")) > indexOf(after))
-            .filter(event -> before == null || indexOf(event.text("id")) < indexOf(before))
+        all.subList(from, to).reversed().stream()
+            .filter(event -> !undelivered || (webhook != null && !event.delivered))
+            .filter(event -> types.isEmpty() || types.contains(event.text("type")))
             .toList();
     int most = Integer.parseInt(form.getOrDefault("limit", "10"));
     int size = Math.min(Math.min(most, PAGE), wanted.size());
@@ -163,11 +163,6 @@ final class FakeStripeEvents {
   }
 
   private int indexOf(String id) {
-    for (int place = 0; place < all.size(); place++) {
-      if (all.get(place).text("id").equals(id)) {
-        return place;
-      }
-    }
-    return -1;
+    return places.getOrDefault(id, -1);
   }
 }

@@ -132,7 +132,7 @@ final class StripeApiClient {
       throws StripeException, InterruptedException {
     StripeRateLimiter limiter = pacing.limiter(kind);
     for (int tried = 1; true; tried++) {
-      limiter.await();
+      limiter.await(clock);
       Duration delay;
       try {
         T answer = call.execute();

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.payment.stripe;
 
-import io.seatkeeper.server.payment.PaymentClock;
 import io.seatkeeper.server.payment.pacing.SharedLimit;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -8,6 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** This node's rate limiters for one account, and the pace of new payments that they allow. */
 final class StripePacing implements SharedLimit {
@@ -37,10 +37,10 @@ final class StripePacing implements SharedLimit {
     EVENTS
   }
 
-  StripePacing(int callsPerSecond, PaymentClock clock) {
+  StripePacing(int callsPerSecond, LongSupplier clockNanos) {
     this.callsPerSecond = callsPerSecond;
     for (Endpoint endpoint : Endpoint.values()) {
-      limiters.put(endpoint, new StripeRateLimiter(callsPerSecond, clock));
+      limiters.put(endpoint, new StripeRateLimiter(callsPerSecond, clockNanos));
     }
   }
 

@@ -82,7 +82,7 @@ public final class StripeProvider implements PaymentProvider {
     this.mode = settings.keys().mode();
     this.cardForm = settings.cardForm();
     this.account = new StripeAccount(settings);
-    this.pacing = new StripePacing(settings.callsPerSecond(), clock);
+    this.pacing = new StripePacing(settings.callsPerSecond(), clock::nanos);
     this.polls = new RedirectPolls(pacing::hasSpareReads, time);
     this.client = new StripeApiClient(settings.keys(), settings.api(), pacing, clock, counter);
     this.refunds = new StripeRefunds(client);

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment.stripe;
 
 import io.seatkeeper.server.payment.PaymentClock;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * Paces one kind of call to this node's share of the account's limit, because calls that Stripe
@@ -37,7 +38,7 @@ final class StripeRateLimiter {
   private static final long RECHECK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
   private final double maxPerSecond;
-  private final PaymentClock clock;
+  private final LongSupplier clockNanos;
   private double share = 1;
   private double throttle = 1;
 
@@ -56,17 +57,17 @@ final class StripeRateLimiter {
 
   private record Sample(long nanos, long arrived) {}
 
-  StripeRateLimiter(int callsPerSecond, PaymentClock clock) {
+  StripeRateLimiter(int callsPerSecond, LongSupplier clockNanos) {
     this.maxPerSecond = MAX_USE * callsPerSecond;
-    this.clock = clock;
-    this.allowedNanos = clock.nanos();
+    this.clockNanos = clockNanos;
+    this.allowedNanos = clockNanos.getAsLong();
     this.windowStartNanos = allowedNanos;
     this.lastSample = new Sample(allowedNanos, 0);
     this.sampleBefore = lastSample;
   }
 
   /** Waits for a slot, in order of arrival. */
-  void await() throws InterruptedException {
+  void await(PaymentClock clock) throws InterruptedException {
     long number = arrive();
     for (long nanos = nanosUntil(number); nanos > 0; nanos = nanosUntil(number)) {
       clock.pause(Math.min(nanos, RECHECK_NANOS));
@@ -86,7 +87,7 @@ final class StripeRateLimiter {
   }
 
   private void catchUp() {
-    long now = clock.nanos();
+    long now = clockNanos.getAsLong();
     double earned = perSecond() * (now - allowedNanos) / SECOND_NANOS;
     allowed = Math.min(allowed + earned, arrived + Math.max(1, BURST_SECONDS * perSecond()));
     allowedNanos = now;
@@ -128,7 +129,7 @@ final class StripeRateLimiter {
   synchronized void recordResponse(boolean tooMany) {
     responses++;
     rejections += tooMany ? 1 : 0;
-    long now = clock.nanos();
+    long now = clockNanos.getAsLong();
     if (responses < MIN_WINDOW_CALLS || now - windowStartNanos < SECOND_NANOS) {
       return;
     }

@@ -60,7 +60,7 @@ public final class StripeStatement {
         new StripeApiClient(
             settings.keys(),
             settings.api(),
-            new StripePacing(settings.callsPerSecond(), clock),
+            new StripePacing(settings.callsPerSecond(), clock::nanos),
             clock,
             new AccountErrorCounter(time));
     try {

@@ -3,13 +3,12 @@ package io.seatkeeper.server.payment.stripe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.replication.time.AdjustableTime;
-import io.seatkeeper.server.payment.PaymentClock;
 import io.seatkeeper.server.payment.pacing.LimitSharing;
 import io.seatkeeper.server.payment.stripe.StripePacing.Endpoint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,8 +22,7 @@ class StripePacingTest {
   private static final int SECONDS = 20;
   private static final double RUSH = 1e6;
 
-  private final AdjustableTime time = new AdjustableTime();
-  private final PaymentClock clock = new PaymentClock(time, 1);
+  private final AtomicLong nanos = new AtomicLong();
   private final List<Node> nodes = new ArrayList<>();
 
   /** Starts payments at the pace that its limiters allow, as the payment queue does. */
@@ -33,18 +31,18 @@ class StripePacingTest {
     private final StripeRateLimiter limiter;
     private final LimitSharing sharing;
     private double buyersPerSecond;
-    private long begunNanos = clock.nanos();
+    private long begunNanos = nanos.get();
     private long arrived;
     private long sent;
 
     Node(int limit) {
-      pacing = new StripePacing(limit, clock);
+      pacing = new StripePacing(limit, nanos::get);
       limiter = pacing.limiter(Endpoint.CREATE);
       sharing = new LimitSharing(mode -> mode == Mode.LIVE ? pacing : null);
     }
 
     void step() {
-      long now = clock.nanos();
+      long now = nanos.get();
       begunNanos = buyersPerSecond == 0 ? now : Math.max(begunNanos, now - 1_000_000_000);
       while (buyersPerSecond > 0 && begunNanos + intervalNanos() <= now) {
         begunNanos += intervalNanos();
@@ -79,7 +77,7 @@ class StripePacingTest {
               1);
         }
       }
-      time.advance(STEP);
+      nanos.addAndGet(STEP.toNanos());
       nodes.forEach(Node::step);
     }
   }
@@ -88,10 +86,10 @@ class StripePacingTest {
   private double rateOf(List<Node> measured) {
     run(SETTLING_SECONDS);
     long before = measured.stream().mapToLong(node -> node.sent).sum();
-    long beganNanos = clock.nanos();
+    long beganNanos = nanos.get();
     run(SECONDS);
     long calls = measured.stream().mapToLong(node -> node.sent).sum() - before;
-    return calls * 1e9 / (clock.nanos() - beganNanos);
+    return calls * 1e9 / (nanos.get() - beganNanos);
   }
 
   @ParameterizedTest
@@ -138,7 +136,7 @@ class StripePacingTest {
     Duration before = node.pacing.paymentInterval();
 
     IntStream.range(0, 100).forEach(_ -> node.limiter.recordResponse(true));
-    time.advance(Duration.ofSeconds(1));
+    nanos.addAndGet(Duration.ofSeconds(1).toNanos());
     node.limiter.recordResponse(true);
 
     assertThat(node.pacing.paymentInterval()).isGreaterThan(before);
@@ -146,7 +144,7 @@ class StripePacingTest {
 
   @Test
   void shouldHoldBackNewPaymentsWhileReadsPileUp() {
-    StripePacing pacing = new StripePacing(25, clock);
+    StripePacing pacing = new StripePacing(25, nanos::get);
     Duration before = pacing.paymentInterval();
 
     IntStream.range(0, 1_000).forEach(_ -> pacing.limiter(Endpoint.READ).arrive());
