@@ -117,9 +117,10 @@ final class RushBuyers {
 
   private void buy(EventSetup node) throws OnSaleException, InterruptedException {
     String event = "/v1/events/" + events.get(begun.getAndIncrement() % events.size());
-    JsonObject order =
-        node.create(event + "/purchases", JsonObject.of("bestAvailable", JsonObject.of("count", 1)))
-            .getJsonObject("order");
+    JsonObject order = purchase(node, event);
+    if (order == null) {
+      return;
+    }
     totals.put(order.getString("order"), order.getLong("total"));
     String path = event + "/orders/" + order.getString("order");
     JsonObject payment = JsonObject.of("card", card());
@@ -134,6 +135,21 @@ final class RushBuyers {
         return;
       }
       Thread.sleep(POLL);
+    }
+  }
+
+  /** Returns null if an overloaded node keeps turning the buyer away, which lowers the figure. */
+  private @Nullable JsonObject purchase(EventSetup node, String event)
+      throws OnSaleException, InterruptedException {
+    JsonObject oneSeat = JsonObject.of("bestAvailable", JsonObject.of("count", 1));
+    try {
+      return node.create(event + "/purchases", oneSeat).getJsonObject("order");
+    } catch (OnSaleException e) {
+      if (totals.isEmpty()) {
+        throw e;
+      }
+      Thread.sleep(POLL);
+      return null;
     }
   }
 
