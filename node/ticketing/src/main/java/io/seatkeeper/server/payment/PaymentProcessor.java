@@ -341,7 +341,9 @@ public final class PaymentProcessor implements AutoCloseable {
 
   /** Reconciles a payment that somebody is watching, at most once in a few seconds. */
   public void refresh(OrderName name) {
-    if (tryBeginRefresh(name)) {
+    OrderContext ordered = orders.find(name);
+    PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
+    if ((provider == null || !provider.prefersNotification()) && tryBeginRefresh(name)) {
       reconcileLater(name);
     }
   }

@@ -210,6 +210,14 @@ public interface PaymentProvider {
   }
 
   /**
+   * Whether a buyer who returns from a bank is better served by the provider's notification than by
+   * a query, because queries are queueing. Returns immediately.
+   */
+  default boolean prefersNotification() {
+    return false;
+  }
+
+  /**
    * Whether a payment has started for a charge, as far as this node knows, so that nobody queues
    * twice. Returns immediately.
    */

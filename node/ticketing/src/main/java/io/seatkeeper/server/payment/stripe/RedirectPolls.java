@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * Decides which routine checks of buyers at their banks are left out. In a rush, these would need
- * several times the reads that Stripe allows, and buyers who have paid would wait behind them.
+ * Decides which checks of buyers at their banks are left out. In a rush, these would need several
+ * times the reads that Stripe allows, and buyers who have paid would wait behind them.
  */
 final class RedirectPolls {
   /** The webhook counts as working for this long after an event. */
@@ -39,12 +39,21 @@ final class RedirectPolls {
     webhookNanos = time.nanos();
   }
 
-  /** Whether to leave out a check that is due now. */
+  private boolean isWebhookWorking() {
+    return time.nanos() - webhookNanos < WEBHOOK_NANOS;
+  }
+
+  /** Whether a returning buyer's read would only delay the checks that events cause. */
+  boolean prefersWebhook() {
+    return isWebhookWorking() && !spareReads.getAsBoolean();
+  }
+
+  /** Whether to leave out a routine check that is due now. */
   synchronized boolean defers(Charge charge) {
     long now = time.nanos();
     boolean defers =
         charge.remainingMillis() > URGENT_MILLIS
-            && (now - webhookNanos < WEBHOOK_NANOS || !spareReads.getAsBoolean())
+            && (isWebhookWorking() || !spareReads.getAsBoolean())
             && now - deferredSinceNanos.computeIfAbsent(charge.name(), _ -> now)
                 < MAX_DEFERRAL_NANOS;
     if (!defers) {

@@ -322,6 +322,11 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
+  public boolean prefersNotification() {
+    return polls.prefersWebhook();
+  }
+
+  @Override
   public boolean defersPoll(Charge charge) {
     CachedPayment its = cache.get(charge.name());
     return (its == null || its.standing() == null) && polls.defers(charge);

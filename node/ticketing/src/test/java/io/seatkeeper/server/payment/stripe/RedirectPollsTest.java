@@ -8,6 +8,8 @@ import io.seatkeeper.server.payment.Charge;
 import io.seatkeeper.server.payment.OrderName;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RedirectPollsTest {
   private static final Charge AT_BANK = charge(Duration.ofMinutes(14));
@@ -46,6 +48,18 @@ class RedirectPollsTest {
     spareReads = false;
 
     assertThat(polls.defers(AT_BANK)).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,false,true", "true,true,false", "false,false,false"})
+  void shouldReadForAReturningBuyerUnlessTheWebhookIsQuicker(
+      boolean webhook, boolean spare, boolean leftToWebhook) {
+    if (webhook) {
+      polls.onWebhook();
+    }
+    spareReads = spare;
+
+    assertThat(polls.prefersWebhook()).isEqualTo(leftToWebhook);
   }
 
   @Test
