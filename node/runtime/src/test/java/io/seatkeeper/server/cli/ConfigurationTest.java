@@ -59,7 +59,8 @@ class ConfigurationTest {
         Files.writeString(folder.resolve("keys"), "secret: sk_test_a\npublishable: pk_test_b");
     Path file = file("payments: {stripe-keys: '%s', stripe-rate-limit: 500}".formatted(keys));
 
-    assertThat(Configuration.read(file).stripe().callsPerSecond()).isEqualTo(500);
+    assertThat(Configuration.read(file).stripe())
+        .hasFieldOrPropertyWithValue("callsPerSecond", 500);
   }
 
   @Test
