@@ -13,6 +13,7 @@ import io.seatkeeper.testbed.bench.QueueBenchCommand;
 import io.seatkeeper.testbed.bench.WatchersBenchCommand;
 import io.seatkeeper.testbed.load.HoldBench;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.payments.StripeBenchCommand;
 import io.seatkeeper.testbed.purchase.OpeningBenchCommand;
 import io.seatkeeper.testbed.purchase.PgbenchCommand;
 import io.seatkeeper.testbed.purchase.PurchaseBenchCommand;
@@ -56,6 +57,7 @@ import picocli.CommandLine.Spec;
       ReportCommand.class,
       RushBenchCommand.class,
       ScaleBenchCommand.class,
+      StripeBenchCommand.class,
       TourBenchCommand.class,
       WaitsBenchCommand.class,
       WatchersBenchCommand.class,
