@@ -133,21 +133,21 @@ class StripeEventsTest {
   }
 
   @Test
-  void shouldCompleteARedirectWithoutReadingItsPayment() {
+  void shouldCompleteARedirectWithOneRead() {
     OrderName order = house.open(1);
 
     fakeStripeServer.approve(redirect(order).secret(), true);
 
     Until.holds("the places are booked and paid", () -> state(order) == OrderState.CAPTURED);
     assertThat(fakeStripeServer.calls())
-        .noneMatch(call -> call.startsWith("GET /v1/payment_intents/pi_"));
+        .filteredOn(call -> call.startsWith("GET /v1/payment_intents/pi_"))
+        .hasSize(1);
   }
 
   @Test
-  void shouldCheckASuccessThatIsNotOfTheOrdersAttempt() {
+  void shouldNotBelieveASignedSuccessWithoutARead() {
     OrderName order = house.open(1);
-    String payment =
-        ((AwaitsBuyer) node.pay(order, FakeStripeCard.APPROVED)).secret().split("_secret", -1)[0];
+    String payment = redirect(order).secret().split("_secret", -1)[0];
     byte[] event =
         """
         {"type":"payment_intent.succeeded","data":{"object":{"id":"%s","status":"succeeded",

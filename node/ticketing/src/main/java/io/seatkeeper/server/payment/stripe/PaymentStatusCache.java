@@ -14,12 +14,8 @@ import org.jspecify.annotations.Nullable;
 final class PaymentStatusCache {
   private static final int MAX_ENTRIES = 200_000;
 
-  /** A report is used within moments, or never. */
-  private static final int MAX_REPORTS = 20_000;
-
   private final Map<OrderName, CachedPayment> payments = BoundedMap.fifo(MAX_ENTRIES);
   private final Map<OrderName, PaymentAttempt> attempts = BoundedMap.fifo(MAX_ENTRIES);
-  private final Map<OrderName, String> reportedTaken = BoundedMap.fifo(MAX_REPORTS);
 
   /**
    * A cached payment.
@@ -44,14 +40,6 @@ final class PaymentStatusCache {
     payments.put(order, new CachedPayment(payment, null));
   }
 
-  /**
-   * Notes an event that says that a payment has succeeded, which is final. It replaces a read only
-   * if the order has recorded that very payment as its attempt.
-   */
-  synchronized void reportTaken(OrderName order, String payment) {
-    reportedTaken.put(order, payment);
-  }
-
   synchronized PaymentAttempt attemptOf(OrderName order) {
     return attempts.getOrDefault(order, PaymentAttempt.NONE);
   }
@@ -61,11 +49,6 @@ final class PaymentStatusCache {
     CachedPayment known = payments.get(order);
     if (known == null || !known.payment.equals(attempt.payment())) {
       invalidate(order, attempt.payment());
-      known = null;
-    }
-    boolean reported = reportedTaken.remove(order, attempt.payment());
-    if (reported && (known == null || known.standing == null)) {
-      put(order, attempt.payment(), new Standing.Taken(attempt.payment()));
     }
   }
 }

@@ -28,8 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Interprets Stripe events, however they arrive. They can be late, duplicated, out of order or
- * lost, so each is only a hint to check, and a final status stays final. Only the success of a
- * redirect payment is believed without a read.
+ * lost, so each is only a hint to check, and a final status stays final.
  */
 final class StripeEvents {
   /** The event types that every payment causes. */
@@ -133,9 +132,6 @@ final class StripeEvents {
       cache.invalidate(order, payment);
     } else if (before == null) {
       cache.invalidate(order, payment);
-    }
-    if (seen instanceof Taken) {
-      cache.reportTaken(order, payment);
     }
     listeners.forEach(listener -> listener.payment(order, seen));
   }
