@@ -62,7 +62,7 @@ public interface Shard {
    * Submits a request, and completes the future on an executor.
    *
    * @param executor must accept tasks without blocking and run them soon; null for a thread of the
-   *     shard. A reply from another node may still complete on another thread
+   *     shard
    */
   CompletableFuture<Reply> submit(
       Request request,

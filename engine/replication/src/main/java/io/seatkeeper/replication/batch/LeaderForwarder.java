@@ -17,19 +17,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards commands to the shard's leader, and resends them to the next leader if it is lost: a
- * command with an idempotency key takes effect only once. One thread sends the queued commands in
- * one call, those that complete a purchase first. While calls are in flight, the next batch grows.
+ * command with an idempotency key takes effect only once. Queued commands are sent in one call,
+ * those that complete a purchase first. While calls are in flight, the next batch grows.
+ *
+ * <p>Callers and responses send the next batch themselves, which is cheaper than waking a thread.
+ * The forwarder's own thread follows the leader, retries and times out.
  */
 public final class LeaderForwarder implements AutoCloseable {
   private static final int CALLS_AT_ONCE = 2;
@@ -48,7 +53,12 @@ public final class LeaderForwarder implements AutoCloseable {
   private final LongAdder rejected = new LongAdder();
   private final AtomicBoolean idle = new AtomicBoolean();
   private final Thread thread;
+  private final ReentrantLock sendLock = new ReentrantLock();
   private long ledNanos;
+
+  /** The leader that the own thread saw last. Asking for it may block. */
+  private volatile @Nullable Leader knownLeader;
+
   private volatile boolean running = true;
   private volatile long pausedUntilNanos;
 
@@ -79,6 +89,7 @@ public final class LeaderForwarder implements AutoCloseable {
     final boolean begins;
     final CancellationCheck wanted;
     final CommandTrace.Hop hop;
+    final Executor executor;
     final long enqueuedNanos;
     final CompletableFuture<Reply> caller = new CompletableFuture<>();
     volatile boolean uncertain;
@@ -89,12 +100,14 @@ public final class LeaderForwarder implements AutoCloseable {
         boolean uncertain,
         CancellationCheck wanted,
         CommandTrace.Hop hop,
+        Executor executor,
         long enqueuedNanos) {
       this.command = command;
       this.repeatable = repeatable;
       this.begins = PriorityLanes.startsPurchase(command);
       this.wanted = wanted;
       this.hop = hop;
+      this.executor = executor;
       this.uncertain = uncertain;
       this.enqueuedNanos = enqueuedNanos;
     }
@@ -131,16 +144,20 @@ public final class LeaderForwarder implements AutoCloseable {
    * @param repeatable whether it is idempotent
    * @param uncertain whether it may have been executed already
    * @param wanted checked before sending, unless the command may have been executed
+   * @param executor completes the future, and must not block; null for a virtual thread
    */
   public CompletableFuture<Reply> submit(
       byte[] command,
       boolean repeatable,
       boolean uncertain,
       CommandTrace trace,
-      CancellationCheck wanted) {
+      CancellationCheck wanted,
+      @Nullable Executor executor) {
+    Executor replies = executor == null ? Thread::startVirtualThread : executor;
     CommandTrace.Hop hop = trace.startForwarding(shard);
     PendingCommand pending =
-        new PendingCommand(command, repeatable, uncertain, wanted, hop, nanoTime.getAsLong());
+        new PendingCommand(
+            command, repeatable, uncertain, wanted, hop, replies, nanoTime.getAsLong());
     int commands = pendingCount.incrementAndGet();
     long bytes = pendingBytes.addAndGet(command.length);
     int max =
@@ -149,8 +166,8 @@ public final class LeaderForwarder implements AutoCloseable {
             : bounds.queueCommands();
     if (commands > max || bytes > bounds.queueBytes()) {
       rejected.increment();
-      fail(
-          pending,
+      releaseSlot(pending, false);
+      pending.caller.completeExceptionally(
           uncertain
               ? outcomeUnknown()
               : new ShardOverloadedException(
@@ -159,9 +176,11 @@ public final class LeaderForwarder implements AutoCloseable {
       return pending.caller;
     }
     enqueue(pending);
-    wake();
-    if (!running) {
-      failAll();
+    if (executor == null || !running) {
+      sendOrWake();
+    } else {
+      // Behind all other requests that have come to an event loop together with this one.
+      executor.execute(this::sendOrWake);
     }
     return pending.caller;
   }
@@ -191,18 +210,55 @@ public final class LeaderForwarder implements AutoCloseable {
     while (running) {
       long now = nanoTime.getAsLong();
       Leader leader = leaders.get();
+      knownLeader = leader;
       ledNanos = leader == null ? ledNanos : now;
       failTimedOut(now);
       abortStaleCalls(leader);
-      boolean may = leader != null && calls.size() < CALLS_AT_ONCE && now - pausedUntilNanos >= 0;
-      List<PendingCommand> batch = may ? takeBatch() : List.of();
-      if (leader == null || batch.isEmpty()) {
+      boolean sent;
+      sendLock.lock();
+      try {
+        sent = sendBatch();
+      } finally {
+        sendLock.unlock();
+      }
+      if (!sent) {
         park();
-      } else {
-        send(leader, batch);
       }
     }
     failAll();
+  }
+
+  /** Never blocks. While the most calls are in flight, the next response sends the batch. */
+  private void sendOrWake() {
+    if (running && canSend() && !sendLock.isHeldByCurrentThread() && sendLock.tryLock()) {
+      try {
+        var _ = sendBatch();
+      } finally {
+        sendLock.unlock();
+      }
+    }
+    if (!running) {
+      failAll();
+    } else if (!waiting.isEmpty() && calls.size() < CALLS_AT_ONCE) {
+      wake();
+    }
+  }
+
+  private boolean canSend() {
+    return !waiting.isEmpty()
+        && knownLeader != null
+        && calls.size() < CALLS_AT_ONCE
+        && nanoTime.getAsLong() - pausedUntilNanos >= 0;
+  }
+
+  /** Returns whether a batch was sent. The caller holds the lock. */
+  private boolean sendBatch() {
+    Leader leader = knownLeader;
+    List<PendingCommand> batch = leader != null && canSend() ? takeBatch() : List.of();
+    if (leader != null && !batch.isEmpty()) {
+      send(leader, batch);
+    }
+    return !batch.isEmpty();
   }
 
   private List<PendingCommand> takeBatch() {
@@ -250,7 +306,7 @@ public final class LeaderForwarder implements AutoCloseable {
                     } else {
                       onLeaderLost(batch, failure);
                     }
-                    wake();
+                    sendOrWake();
                   }
                 });
   }
@@ -266,7 +322,7 @@ public final class LeaderForwarder implements AutoCloseable {
       switch (responses.get(position)) {
         case Success replied -> {
           releaseSlot(pending, true);
-          pending.caller.complete(replied.reply());
+          pending.executor.execute(() -> pending.caller.complete(replied.reply()));
         }
         case Failure refused -> retryOrFail(pending, refused.error());
       }
@@ -337,7 +393,7 @@ public final class LeaderForwarder implements AutoCloseable {
 
   private void fail(PendingCommand pending, ShardException why) {
     releaseSlot(pending, false);
-    pending.caller.completeExceptionally(why);
+    pending.executor.execute(() -> pending.caller.completeExceptionally(why));
   }
 
   private void releaseSlot(PendingCommand pending, boolean replied) {
@@ -352,7 +408,8 @@ public final class LeaderForwarder implements AutoCloseable {
 
   private void park() {
     idle.set(true);
-    if (running) {
+    // A command may have come after the last look, and before this thread counted as idle.
+    if (running && !canSend()) {
       LockSupport.parkNanos(
           this, waiting.isEmpty() && calls.isEmpty() ? 5 * MAX_PARK_NANOS : MAX_PARK_NANOS);
     }

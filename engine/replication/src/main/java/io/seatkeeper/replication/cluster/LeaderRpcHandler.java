@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeer;
@@ -28,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderRpcHandler {
   private static final long FORWARD_MILLIS = 3_000;
   private static final long READ_MILLIS = 2_000;
+  private static final Executor INLINE = Runnable::run;
 
   private final String group;
   private final CommandBatcher batcher;
@@ -91,7 +93,8 @@ final class LeaderRpcHandler {
       CommandTrace trace = context.isEmpty() ? CommandTrace.NONE : traces.continueTrace(context);
       answers.add(
           batcher
-              .submit(commands.get(position), trace, CancellationCheck.ALWAYS, null)
+              // Encoding a response is quicker than waking another thread for it.
+              .submit(commands.get(position), trace, CancellationCheck.ALWAYS, INLINE)
               .handle(
                   (reply, failure) ->
                       failure == null

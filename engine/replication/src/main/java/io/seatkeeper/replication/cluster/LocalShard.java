@@ -163,8 +163,8 @@ public final class LocalShard implements Shard {
             .exceptionallyCompose(
                 failure ->
                     retryOnNextLeader(
-                        others, command, repeatable, trace, cancellationCheck, failure))
-        : others.submit(command, repeatable, false, trace, cancellationCheck);
+                        others, command, repeatable, trace, cancellationCheck, executor, failure))
+        : others.submit(command, repeatable, false, trace, cancellationCheck, executor);
   }
 
   /**
@@ -189,11 +189,12 @@ public final class LocalShard implements Shard {
       boolean repeatable,
       CommandTrace trace,
       CancellationCheck cancellationCheck,
+      @Nullable Executor executor,
       Throwable failure) {
     boolean uncertain = failure instanceof OutcomeUnknownException;
     boolean lost = failure instanceof ShardUnavailableException || (uncertain && repeatable);
     return lost && !closed && !health.isBroken()
-        ? others.submit(command, repeatable, uncertain, trace, cancellationCheck)
+        ? others.submit(command, repeatable, uncertain, trace, cancellationCheck, executor)
         : CompletableFuture.failedFuture(failure);
   }
 

@@ -203,10 +203,10 @@ final class PeerConnection implements PeerTransport.Listener {
     completeCall(pending, () -> pending.call().response().completeExceptionally(why));
   }
 
-  /** Keeps callers' callbacks off the event loop, except those for entries and heartbeats. */
+  /** Keeps callbacks that may block off the event loop. */
   private void completeCall(PendingCall pending, Runnable answer) {
     pending.deadline().cancel(false);
-    if (pending.call().method().isLeaderAppend()) {
+    if (pending.call().method().isAnsweredInline()) {
       answer.run();
     } else {
       threads.blockingExecutor().execute(answer);

@@ -126,9 +126,14 @@ public enum PeerMethod {
     return lane;
   }
 
-  /** Whether a leader sends it continuously. Its response is handled on the connection's thread. */
+  /** Whether a leader sends it continuously. */
   boolean isLeaderAppend() {
     return this == ENTRIES || this == HEARTBEAT;
+  }
+
+  /** Whether its caller never waits, and so gets the response on the connection's thread. */
+  boolean isAnsweredInline() {
+    return isLeaderAppend() || this == FORWARD;
   }
 
   /** Whether its handler never waits, and so runs on the connection's thread. */

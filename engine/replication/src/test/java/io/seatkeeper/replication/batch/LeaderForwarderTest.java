@@ -42,7 +42,7 @@ class LeaderForwarderTest {
       forwarder.start();
 
       CompletableFuture<Reply> reply =
-          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, () -> false);
+          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, () -> false, null);
 
       assertThat(reply)
           .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
@@ -77,7 +77,8 @@ class LeaderForwarderTest {
         };
     try (LeaderForwarder forwarder = new LeaderForwarder("main", ONE_COMMAND, leader, nanos::get)) {
       CompletableFuture<Reply> reply =
-          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS);
+          forwarder.submit(
+              new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
 
       forwarder.start();
 
@@ -94,10 +95,12 @@ class LeaderForwarderTest {
         new LeaderForwarder("main", ONE_COMMAND, () -> null, () -> 0)) {
       forwarder.start();
       CompletableFuture<Reply> waits =
-          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS);
+          forwarder.submit(
+              new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
 
       CompletableFuture<Reply> refused =
-          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS);
+          forwarder.submit(
+              new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
 
       assertThat(refused).isCompletedExceptionally();
       assertThat(waits).isNotDone();
@@ -118,13 +121,15 @@ class LeaderForwarderTest {
     try (LeaderForwarder forwarder = new LeaderForwarder("main", ONE_COMMAND, nobody, nanos::get)) {
       forwarder.start();
       CompletableFuture<Reply> waits =
-          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS);
+          forwarder.submit(
+              new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
       Nodes.await("it has looked for a leader", () -> looks.get() > 0);
       nanos.addAndGet(Duration.ofSeconds(5).toNanos());
       assertThat(waits).failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS));
 
       CompletableFuture<Reply> next =
-          forwarder.submit(new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS);
+          forwarder.submit(
+              new byte[100], true, false, CommandTrace.NONE, CancellationCheck.ALWAYS, null);
 
       assertThat(next)
           .failsWithin(Duration.ofSeconds(Nodes.TIMEOUT_SECONDS))
