@@ -120,8 +120,7 @@
             <configuration>
               <target>
                 <echo encoding="UTF-8" file="${project.build.directory}/jvm.options" message="${seatkeeper.jvm.options}${line.separator}" />
-                <!-- Room for the class cache's objects (ADR 0008). Read by -XX:Flags, so that the operator's heap sizes override it. -->
-                <echo encoding="UTF-8" file="${project.build.directory}/jvm.defaults" message="MinHeapSize=32m${line.separator}" />
+                <copy file="${project.basedir}/src/main/jvm/jvm.defaults" todir="${project.build.directory}" overwrite="true" />
               </target>
             </configuration>
           </execution>

@@ -30,5 +30,6 @@ STOPSIGNAL SIGTERM
 HEALTHCHECK --interval=30s --timeout=10s --start-period=10m --retries=3 \
   CMD ["seatkeeper", "health", "--config", "/etc/seatkeeper/seatkeeper.yaml"]
 
-ENTRYPOINT ["java", "@/opt/seatkeeper/jvm.options", "-XX:Flags=/opt/seatkeeper/jvm.defaults", "-XX:AOTCache=/opt/seatkeeper/seatkeeper.aot", "-jar", "/opt/seatkeeper/seatkeeper-server.jar"]
+# A kernel without huge pages is no reason for a warning.
+ENTRYPOINT ["java", "@/opt/seatkeeper/jvm.options", "-XX:Flags=/opt/seatkeeper/jvm.defaults", "-XX:+UseTransparentHugePages", "-Xlog:pagesize=off", "-XX:AOTCache=/opt/seatkeeper/seatkeeper.aot", "-jar", "/opt/seatkeeper/seatkeeper-server.jar"]
 CMD ["serve", "--config", "/etc/seatkeeper/seatkeeper.yaml"]

@@ -145,6 +145,11 @@ public final class NodeProcess implements ProcessSupervisor.Child {
         command.add(option);
       }
     }
+    // Another build runs with its own defaults. Of several such files, the JVM reads the last.
+    Path defaults = Path.of(program.split(File.pathSeparator, 2)[0]).resolveSibling("jvm.defaults");
+    if (!program.isEmpty() && Files.isRegularFile(defaults)) {
+      command.add("-XX:Flags=" + defaults);
+    }
     command.add("-cp");
     String own = program.isEmpty() ? System.getProperty("java.class.path") : program;
     command.add(
