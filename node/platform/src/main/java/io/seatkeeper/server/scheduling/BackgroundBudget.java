@@ -33,11 +33,13 @@ public final class BackgroundBudget {
   /** Each kind of work gets one part in this many of the processors' time. */
   private static final int PARTS = 20;
 
+  private static final int SATURATED_DELIVERY_PARTS = 100;
+
   /** Long work is paused after each such slice, so that it delays no request by more. */
   private static final long SLICE_NANOS = Duration.ofMillis(1).toNanos();
 
   /** Paused work checks this often whether it has become urgent. */
-  private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long POLL_NANOS = Duration.ofMillis(100).toNanos();
 
   private static final double NANOS_PER_SECOND = 1e9;
 
@@ -119,7 +121,15 @@ public final class BackgroundBudget {
 
   /** Creates the share of a kind of work, so that no kind starves another. */
   public Share newShare(String kind) {
-    Share share = new Share();
+    return register(kind, new Share(PARTS));
+  }
+
+  /** Like {@link #newShare}, for messages. On a saturated machine, they only trickle out. */
+  public Share newDeliveryShare(String kind) {
+    return register(kind, new Share(SATURATED_DELIVERY_PARTS));
+  }
+
+  private Share register(String kind, Share share) {
     metrics.counter(
         "background.seconds",
         "Time spent on background work",
@@ -151,7 +161,11 @@ public final class BackgroundBudget {
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile long pausedUntilNanos = time.nanos();
 
-    private Share() {}
+    private final int saturatedParts;
+
+    private Share(int saturatedParts) {
+      this.saturatedParts = saturatedParts;
+    }
 
     /** Whether work that nobody waits for should be left until later. */
     public boolean isLimited() {
@@ -232,7 +246,8 @@ public final class BackgroundBudget {
       spentNanos.add(nowNanos - beganNanos);
       if (isRush()) {
         long owedNanos = Math.max(pausedUntilNanos - nowNanos, beganNanos - nowNanos);
-        owedNanos += (nowNanos - beganNanos) * PARTS / processors;
+        int parts = hasSpareProcessor.getAsBoolean() ? PARTS : saturatedParts;
+        owedNanos += (nowNanos - beganNanos) * parts / processors;
         pausedUntilNanos = nowNanos + Math.min(owedNanos, MAX_PAUSE.toNanos());
       }
     }

@@ -177,6 +177,22 @@ class BackgroundBudgetTest {
     assertThat(Duration.ofNanos(time.nanos() - beganNanos)).isLessThan(Duration.ofMinutes(10));
   }
 
+  @Test
+  void shouldPauseDeliveriesLongerWithoutASpareProcessor() {
+    Share webhook = budget.newDeliveryShare("webhook");
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    work(webhook, Duration.ofMillis(400));
+    time.advance(Duration.ofSeconds(3));
+    assertThat(webhook.isPaused()).isTrue();
+
+    time.advance(BackgroundBudget.MAX_PAUSE);
+    spare.set(true);
+    work(webhook, Duration.ofMillis(400));
+    time.advance(Duration.ofSeconds(3));
+    assertThat(webhook.isPaused()).isFalse();
+  }
+
   private Thread postponedWork() {
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
     Thread thread =

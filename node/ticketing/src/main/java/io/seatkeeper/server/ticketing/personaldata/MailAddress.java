@@ -9,12 +9,13 @@ import java.util.regex.Pattern;
 public final class MailAddress {
   private static final Pattern SINGLE_ADDRESS =
       Pattern.compile("[^\\s\\p{C}<>(),;:\"@]+@[^\\s\\p{C}<>(),;:\"@]+");
+  private static final Pattern FORMATTING = Pattern.compile("\\p{Cf}");
 
   private MailAddress() {}
 
   /** Normalises a typed address, and removes the invisible characters that pasting can add. */
   public static String normalise(String text) {
-    return NormalizedText.stripInvisible(text).replaceAll("\\p{Cf}", "");
+    return FORMATTING.matcher(NormalizedText.stripInvisible(text)).replaceAll("");
   }
 
   /** The mailbox that an address reaches: lower case, and without what follows a plus. */

@@ -56,7 +56,7 @@ public final class ChangesFeature extends ApiFeature {
             feed,
             context.catalogue(),
             context.workers(),
-            context.background().newShare("webhook"),
+            context.background().newDeliveryShare("webhook"),
             context.metrics(),
             context.time());
     onClose(dispatcher::close);

@@ -116,7 +116,7 @@ public final class MailsFeature extends ApiFeature {
                     context.restores(),
                     new OrderLinks(orders, personalData, context.time()),
                     abandonedMails));
-    BackgroundBudget.Share budget = context.background().newShare("mail");
+    BackgroundBudget.Share budget = context.background().newDeliveryShare("mail");
     MailWorker worker =
         new MailWorker(
             transport::smtpClient,
