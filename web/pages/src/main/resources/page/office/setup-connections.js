@@ -14,6 +14,7 @@ import { linked } from './text-link.js';
 const PATH = '/v1/connections';
 const EVERY_MILLIS = 2000;
 const TERMS = 'https://letsencrypt.org/repository/';
+const DEFAULT_RATE_LIMIT = 25;
 
 /**
  * @typedef {{setBy: string, address: string, certificate: string, validUntil?: string, fault?: string, detail?: string}} Address
@@ -112,7 +113,7 @@ export class SetupConnections extends OfficePart {
     const secret = (/** @type {string} */ name, /** @type {string} */ begins) => keyed(this.cardsSaved, html`<input name=${name} id=${name} type="password" ?required=${name === 'secret'}
       maxlength="254" autocomplete="off" placeholder="${begins}…">`);
     return html`<form class="card stack work" id="cards" @submit=${(/** @type {Event} */ submit) => this.save(submit, 'cards', (form) => ({
-      ...Object.fromEntries(form), rateLimit: Number(form.get('rateLimit')) || undefined,
+      ...Object.fromEntries(form), webhook: form.get('webhook') || undefined, rateLimit: Number(form.get('rateLimit')) || DEFAULT_RATE_LIMIT,
     }))}>
       <div class="line ends"><h2>${text('cards')}</h2>${renderSet(setBy)}</div>
       ${setBy === 'configuration' ? nothing : html`<p class="hint">${live ? text('cardsHint') : text('cardsInTrial')} ${setBy === 'owner' ? text('cardsKept') : ''}</p>
@@ -120,7 +121,7 @@ export class SetupConnections extends OfficePart {
             placeholder="pk_${kind}_…" .value=${publishable ?? ''}></label>
           <label>${text('secret')} ${secret('secret', `sk_${kind}_`)}</label></div>
         <label>${text('webhook')} <small>${text('webhookHint')} <code>${address.address || location.origin}/v1/payments/webhook</code></small>${secret('webhook', 'whsec_')}</label>
-        <label>${text('rateLimit')} <small>${text('rateLimitHint')}</small><input name="rateLimit" id="rate-limit" type="number" min="1" max="10000" placeholder="25"
+        <label>${text('rateLimit')} <small>${text('rateLimitHint')}</small><input name="rateLimit" id="rate-limit" type="number" min="1" max="10000" placeholder=${DEFAULT_RATE_LIMIT}
           .value=${String(rateLimit ?? '')}></label>`}
       <div class="line">${setBy === 'configuration' ? nothing : html`<button class="go" id="save-cards" ?disabled=${this.busy}>${text('save')}</button>`}
         ${publishable ? html`<a class="button" id="try-cards" href="/admin/cards?${kind}">${text('tryCards')}</a>` : nothing}</div></form>`;

@@ -41,6 +41,11 @@ class SharedRateLimitTest {
     }
 
     @Override
+    public int ownReadsPerSecond() {
+      return 8;
+    }
+
+    @Override
     public Map<String, Double> measureDemand() {
       return Map.of(CALL, demand);
     }

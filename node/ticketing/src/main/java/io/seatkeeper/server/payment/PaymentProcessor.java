@@ -41,7 +41,8 @@ public final class PaymentProcessor implements AutoCloseable {
 
   private static final int MAX_ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 200;
-  private static final int CONCURRENT_CHECKS = 64;
+  private static final int MIN_CHECKS = 4;
+  private static final int UNLIMITED_READS_PER_SECOND = 32;
   private static final int CHECK_SECONDS = 2;
   private static final int MAX_REFRESHED = 10_000;
   private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
@@ -98,9 +99,15 @@ public final class PaymentProcessor implements AutoCloseable {
     listening.addAll(providers.listen(each -> each.listen(this::reconcileLater)));
   }
 
-  /** Returns a limit for payments that are checked in the background at once. */
+  /**
+   * Returns a limit for payments that are checked in the background at once. More than this node's
+   * share of the reads would only queue, time out, and hold back new payments.
+   */
   PaymentSlots newCheckSlots() {
-    return new PaymentSlots(CONCURRENT_CHECKS, CHECK_SECONDS, providers::paymentsPerSecond);
+    return new PaymentSlots(
+        MIN_CHECKS,
+        CHECK_SECONDS,
+        () -> providers.ownReadsPerSecond().orElse(UNLIMITED_READS_PER_SECOND));
   }
 
   /** The number of payments that callers are currently waiting for. */
@@ -343,7 +350,12 @@ public final class PaymentProcessor implements AutoCloseable {
   public void refresh(OrderName name) {
     OrderContext ordered = orders.find(name);
     PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
-    if ((provider == null || !provider.prefersNotification()) && tryBeginRefresh(name)) {
+    boolean waits =
+        ordered != null
+            && provider != null
+            && ordered.order().state() == OrderState.OPEN
+            && provider.prefersNotification(Charge.of(name, ordered));
+    if (!waits && tryBeginRefresh(name)) {
       reconcileLater(name);
     }
   }

@@ -213,7 +213,7 @@ public interface PaymentProvider {
    * Whether a buyer who returns from a bank is better served by the provider's notification than by
    * a query, because queries are queueing. Returns immediately.
    */
-  default boolean prefersNotification() {
+  default boolean prefersNotification(Charge charge) {
     return false;
   }
 

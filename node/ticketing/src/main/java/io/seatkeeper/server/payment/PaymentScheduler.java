@@ -204,7 +204,7 @@ final class PaymentScheduler implements AutoCloseable {
   /**
    * Waits for an entry's turn, and extends the order before it expires.
    *
-   * @return whether the payment is still to be started
+   * @return whether the order is still open
    */
   private boolean waitInQueue(OrderName name, Entry place) throws InterruptedException {
     boolean prolonged = false;
@@ -219,7 +219,9 @@ final class PaymentScheduler implements AutoCloseable {
                   Math.min(leftMillis / 2, SOON_MILLIS))
               : leftMillis + 1;
       if (place.await(clock.realNanos(TimeUnit.MILLISECONDS.toNanos(millis)))) {
-        return needsTurn(name);
+        // If another node has started the payment, this one still fetches the buyer's approval.
+        ordered = orders.find(name);
+        return ordered != null && ordered.order().state() == OrderState.OPEN;
       }
       ordered = orders.find(name);
       if (more && ordered != null && ordered.remainingMillis() > 0) {

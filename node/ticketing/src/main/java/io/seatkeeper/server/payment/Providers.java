@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -88,6 +89,14 @@ public final class Providers {
   /** The highest rate limit among the providers; 0 if none has one. */
   int paymentsPerSecond() {
     return Math.max(paymentsPerSecond(Mode.TEST), paymentsPerSecond(Mode.LIVE));
+  }
+
+  /** The most reads a second that a provider's rate limit leaves this node; empty for no limit. */
+  OptionalInt ownReadsPerSecond() {
+    return Stream.of(Mode.values())
+        .flatMap(mode -> Stream.ofNullable(rateLimit(mode)))
+        .mapToInt(SharedLimit::ownReadsPerSecond)
+        .max();
   }
 
   private int paymentsPerSecond(Mode mode) {

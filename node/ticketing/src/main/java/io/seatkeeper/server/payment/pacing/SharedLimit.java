@@ -10,6 +10,9 @@ public interface SharedLimit {
   /** The number of payments that the whole account may start in a second. */
   int paymentsPerSecond();
 
+  /** The reads that this node may make in a second, or could if every node were busy. */
+  int ownReadsPerSecond();
+
   /** What this node has needed lately, for every kind of call. A demand may exceed 1. */
   Map<String, Double> measureDemand();
 

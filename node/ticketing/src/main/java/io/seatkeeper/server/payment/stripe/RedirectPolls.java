@@ -44,8 +44,10 @@ final class RedirectPolls {
   }
 
   /** Whether a returning buyer's read would only delay the checks that events cause. */
-  boolean prefersWebhook() {
-    return isWebhookWorking() && !spareReads.getAsBoolean();
+  boolean prefersWebhook(Charge charge) {
+    return charge.remainingMillis() > URGENT_MILLIS
+        && isWebhookWorking()
+        && !spareReads.getAsBoolean();
   }
 
   /** Whether to leave out a routine check that is due now. */

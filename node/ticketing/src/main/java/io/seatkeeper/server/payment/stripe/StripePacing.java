@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -19,6 +20,10 @@ final class StripePacing implements SharedLimit {
 
   /** If reads wait longer than this, there are none to spare. */
   private static final long SPARE_READ_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+  /** The endpoints that a sale needs, and for which an operator asks Stripe for a higher limit. */
+  private static final Set<Endpoint> RAISED =
+      Set.of(Endpoint.CREATE, Endpoint.CONFIRM, Endpoint.CAPTURE, Endpoint.CANCEL, Endpoint.READ);
 
   private final int callsPerSecond;
   private final Map<Endpoint, StripeRateLimiter> limiters = new EnumMap<>(Endpoint.class);
@@ -40,7 +45,11 @@ final class StripePacing implements SharedLimit {
   StripePacing(int callsPerSecond, LongSupplier clockNanos) {
     this.callsPerSecond = callsPerSecond;
     for (Endpoint endpoint : Endpoint.values()) {
-      limiters.put(endpoint, new StripeRateLimiter(callsPerSecond, clockNanos));
+      int limit =
+          RAISED.contains(endpoint)
+              ? callsPerSecond
+              : Math.min(callsPerSecond, StripeSettings.DEFAULT_RATE_LIMIT);
+      limiters.put(endpoint, new StripeRateLimiter(limit, clockNanos));
     }
   }
 
@@ -79,6 +88,11 @@ final class StripePacing implements SharedLimit {
   @Override
   public int paymentsPerSecond() {
     return callsPerSecond;
+  }
+
+  @Override
+  public int ownReadsPerSecond() {
+    return (int) (TimeUnit.SECONDS.toNanos(1) / limiter(Endpoint.READ).intervalNanos(evenShare));
   }
 
   @Override

@@ -322,8 +322,8 @@ public final class StripeProvider implements PaymentProvider {
   }
 
   @Override
-  public boolean prefersNotification() {
-    return polls.prefersWebhook();
+  public boolean prefersNotification(Charge charge) {
+    return polls.prefersWebhook(charge);
   }
 
   @Override

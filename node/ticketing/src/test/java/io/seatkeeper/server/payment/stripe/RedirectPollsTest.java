@@ -59,7 +59,7 @@ class RedirectPollsTest {
     }
     spareReads = spare;
 
-    assertThat(polls.prefersWebhook()).isEqualTo(leftToWebhook);
+    assertThat(polls.prefersWebhook(AT_BANK)).isEqualTo(leftToWebhook);
   }
 
   @Test
@@ -77,5 +77,6 @@ class RedirectPollsTest {
     polls.onWebhook();
 
     assertThat(polls.defers(charge(Duration.ofMinutes(1)))).isFalse();
+    assertThat(polls.prefersWebhook(charge(Duration.ofMinutes(1)))).isFalse();
   }
 }

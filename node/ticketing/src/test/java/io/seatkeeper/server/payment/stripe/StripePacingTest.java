@@ -143,6 +143,21 @@ class StripePacingTest {
   }
 
   @Test
+  void shouldPaceRefundsAtStripesDefaultWhateverTheLimit() {
+    assertThat(new StripePacing(500, nanos::get).limiter(Endpoint.REFUND).intervalNanos(1))
+        .isEqualTo(new StripePacing(25, nanos::get).limiter(Endpoint.REFUND).intervalNanos(1));
+  }
+
+  @Test
+  void shouldOfferChecksOnlyThisNodesShareOfTheReads() {
+    start(3, 25, 3);
+
+    run(SETTLING_SECONDS);
+
+    assertThat(nodes.getFirst().pacing.ownReadsPerSecond()).isBetween(7, 8);
+  }
+
+  @Test
   void shouldHoldBackNewPaymentsWhileReadsPileUp() {
     StripePacing pacing = new StripePacing(25, nanos::get);
     Duration before = pacing.paymentInterval();

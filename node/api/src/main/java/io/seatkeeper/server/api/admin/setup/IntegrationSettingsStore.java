@@ -202,11 +202,12 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     CardKeys previous = cards.get(workspace, CARDS).record();
     String webhook = typed.webhook();
     boolean sameAccount = previous.publishable().strip().equals(typed.publishable().strip());
+    boolean keepsWebhook = sameAccount && keyring.open(orEmpty(previous.webhook())) != null;
     return new CardKeys(
         keyring.sealInPlaceOf(previous.secret(), typed.secret().strip()),
         typed.publishable(),
         webhook == null
-            ? null
+            ? (keepsWebhook ? previous.webhook() : null)
             : keyring.sealInPlaceOf(orEmpty(previous.webhook()), webhook.strip()),
         typed.rateLimit() == null && sameAccount ? previous.rateLimit() : typed.rateLimit());
   }

@@ -55,7 +55,9 @@ public final class SetupBodies {
       @ApiDoc("The secret key, or a restricted key. Write-only.") @FieldLimits(min = 1, max = LINE)
           String secret,
       @ApiDoc("The publishable key.") @FieldLimits(min = 1, max = LINE) String publishable,
-      @ApiDoc("The signing secret of a webhook to /v1/payments/webhook. Write-only.")
+      @ApiDoc(
+              "The signing secret of a webhook to /v1/payments/webhook. Write-only. If omitted, it"
+                  + " stays while the publishable key does. An empty text removes it.")
           @FieldLimits(max = LINE)
           @Nullable String webhook,
       @ApiDoc(

@@ -1,8 +1,10 @@
 package io.seatkeeper.server.api.admin.setup;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
@@ -13,7 +15,9 @@ import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
@@ -152,6 +156,25 @@ class ConnectionsTest {
 
     assertThat(connectStripe("pk_test_1", "").body()).contains("\"rateLimit\":500}");
     assertThat(connectStripe("pk_test_2", "").body()).contains("\"rateLimit\":25}");
+  }
+
+  @Test
+  void shouldKeepTheWebhookSecretWhenOnlyTheLimitChanges() {
+    succeeded(connectStripe("pk_test_1", ",'webhook':'whsec_88'"));
+
+    succeeded(connectStripe("pk_test_1", ",'rateLimit':500"));
+    assertThat(isWebhookAccepted("whsec_88")).isTrue();
+
+    succeeded(connectStripe("pk_test_1", ",'webhook':''"));
+    assertThat(isWebhookAccepted("whsec_88")).isFalse();
+  }
+
+  private boolean isWebhookAccepted(String secret) {
+    long now = Instant.now().getEpochSecond();
+    byte[] signature = Hmac.sign(Hmac.key(secret.getBytes(UTF_8)), (now + ".{}").getBytes(UTF_8));
+    Map<String, String> headers =
+        Map.of("Stripe-Signature", "t=" + now + ",v1=" + HexFormat.of().formatHex(signature));
+    return server.send("POST", "/v1/payments/webhook", null, "{}", headers).status() < 300;
   }
 
   @Test
