@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * command with an idempotency key takes effect only once. Queued commands are sent in one call,
  * those that complete a purchase first. While calls are in flight, the next batch grows.
  *
- * <p>Callers and responses send the next batch themselves, which is cheaper than waking a thread.
- * The forwarder's own thread follows the leader, retries and times out.
+ * <p>While a call is free, callers send the batch themselves, which is cheaper than waking a
+ * thread. The forwarder's own thread sends the others, follows the leader, retries and times out.
  */
 public final class LeaderForwarder implements AutoCloseable {
   private static final int CALLS_AT_ONCE = 2;
@@ -228,7 +228,7 @@ public final class LeaderForwarder implements AutoCloseable {
     failAll();
   }
 
-  /** Never blocks. While the most calls are in flight, the next response sends the batch. */
+  /** While the most calls are in flight, the next response triggers the batch. */
   private void sendOrWake() {
     if (running && canSend() && !sendLock.isHeldByCurrentThread() && sendLock.tryLock()) {
       try {
@@ -237,6 +237,10 @@ public final class LeaderForwarder implements AutoCloseable {
         sendLock.unlock();
       }
     }
+    wakeIfWaiting();
+  }
+
+  private void wakeIfWaiting() {
     if (!running) {
       failAll();
     } else if (!waiting.isEmpty() && calls.size() < CALLS_AT_ONCE) {
@@ -306,7 +310,8 @@ public final class LeaderForwarder implements AutoCloseable {
                     } else {
                       onLeaderLost(batch, failure);
                     }
-                    sendOrWake();
+                    // The connection's thread must not ask whether a command is still wanted.
+                    wakeIfWaiting();
                   }
                 });
   }

@@ -15,12 +15,13 @@ final class RecordsOfKind {
   private final String kind;
   private final Map<String, PersonalDataRecord> byKey = new LinkedHashMap<>();
 
-  /** Null until the first scan: buyers are only looked up, and a sorted index would slow that. */
+  /** For the records of orders, null until the first scan: a sale only looks them up. */
   private @Nullable NavigableSet<String> sortedKeys;
 
   RecordsOfKind(String workspace, String kind) {
     this.workspace = workspace;
     this.kind = kind;
+    this.sortedKeys = PersonalDataRecord.REVIEWED_KINDS.contains(kind) ? null : new TreeSet<>();
   }
 
   /** A copy that shares this object's workspace and kind, so that the heap has them only once. */

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,8 +55,8 @@ public final class SnapshotScheduler implements AutoCloseable {
   private volatile @Nullable LogRetentionHold hold;
   private volatile Supplier<SnapshotPacing> pacing = () -> SnapshotPacing.NONE;
 
-  /** Whether somebody waits for the snapshot that is being written. */
-  private volatile boolean awaited;
+  /** The threads that wait for the snapshot that is being written. */
+  private final AtomicInteger waiting = new AtomicInteger();
 
   /**
    * How much longer the log may grow during a rush. All replicas apply the same entries, so without
@@ -124,13 +125,16 @@ public final class SnapshotScheduler implements AutoCloseable {
     Thread writing = writer;
     if (due && (writing == null || !writing.isAlive()) && !health.isBroken()) {
       Image image = applied.captureImage();
-      awaited = requested;
+      boolean urgent = requested;
       requested = false;
       capturedIndex = image.after().index();
       bytesSinceCapture = 0;
       CompletableFuture<List<AuditHead>> heads = audit.get().syncHeads();
       writer =
-          Thread.ofPlatform().name("snapshot-writer").daemon().start(() -> write(image, heads));
+          Thread.ofPlatform()
+              .name("snapshot-writer")
+              .daemon()
+              .start(() -> write(image, heads, urgent));
     }
     LogRetentionHold holds = hold;
     long purgeable =
@@ -154,10 +158,11 @@ public final class SnapshotScheduler implements AutoCloseable {
 
   /** Ends the pauses of a snapshot that is being written, and waits for it. */
   private void awaitWriter() {
-    awaited = true;
     Thread writing = writer;
     if (writing != null) {
+      waiting.incrementAndGet();
       Threads.join(writing);
+      waiting.decrementAndGet();
     }
   }
 
@@ -189,15 +194,15 @@ public final class SnapshotScheduler implements AutoCloseable {
     Image image = applied.captureImage();
     SnapshotId newest = store.newest();
     if (newest == null || image.after().index() > newest.index()) {
-      write(image, audit.get().syncHeads());
+      write(image, audit.get().syncHeads(), true);
     }
   }
 
-  private void write(Image image, CompletableFuture<List<AuditHead>> auditHeads) {
+  private void write(Image image, CompletableFuture<List<AuditHead>> auditHeads, boolean urgent) {
     long started = time.nanos();
     Path file = store.file(image.after());
     try {
-      writePaced(image, auditHeads.get(MAX_SYNC_SECONDS, TimeUnit.SECONDS));
+      writePaced(image, auditHeads.get(MAX_SYNC_SECONDS, TimeUnit.SECONDS), urgent);
       long nanos = time.nanos() - started;
       observer.snapshotWritten(nanos);
       LOGGER
@@ -226,8 +231,10 @@ public final class SnapshotScheduler implements AutoCloseable {
     }
   }
 
-  private void writePaced(Image image, List<AuditHead> auditHeads) throws IOException {
-    try (SnapshotPacing.Pauses pauses = pacing.get().begin(() -> awaited || requested)) {
+  private void writePaced(Image image, List<AuditHead> auditHeads, boolean urgent)
+      throws IOException {
+    try (SnapshotPacing.Pauses pauses =
+        pacing.get().begin(() -> urgent || requested || waiting.get() > 0)) {
       FrameWriter paced =
           sink ->
               image

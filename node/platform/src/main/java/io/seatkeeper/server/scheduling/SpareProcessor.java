@@ -12,6 +12,10 @@ import java.util.function.BooleanSupplier;
  */
 final class SpareProcessor implements BooleanSupplier {
   private static final long SAMPLE_NANOS = Duration.ofSeconds(1).toNanos();
+
+  /** Paused work asks again within this time. */
+  private static final long MAX_AGE_NANOS = 2 * BackgroundBudget.MAX_PAUSE.toNanos();
+
   private static final double MIN_IDLE_PROCESSORS = 0.5;
 
   private final OperatingSystemMXBean system =
@@ -31,7 +35,7 @@ final class SpareProcessor implements BooleanSupplier {
     if (ageNanos >= 0) {
       double idle = (1 - system.getCpuLoad()) * system.getAvailableProcessors();
       // The load is an average since the last call, which after a quiet hour says nothing of now.
-      spare = idle >= MIN_IDLE_PROCESSORS && ageNanos < SAMPLE_NANOS;
+      spare = idle >= MIN_IDLE_PROCESSORS && ageNanos < MAX_AGE_NANOS;
       staleNanos = time.nanos() + SAMPLE_NANOS;
     }
     return spare;

@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +60,7 @@ public final class Database {
   /** Even an endless rush must not keep erased data in the file. */
   private static final Duration MAX_REFRESH_PAUSE = Duration.ofMinutes(30);
 
+  private static final Duration MAX_FIRST_PAUSE = Duration.ofMinutes(1);
   private static final int RETRY_SECONDS = 5;
   private static final int PRIMARY_CODE_MASK = 0xFF;
 
@@ -73,6 +75,11 @@ public final class Database {
   private volatile boolean closed;
   private volatile boolean current;
   private volatile long caughtUpNanos;
+  private volatile long committedNanos;
+
+  /** Whether a query has timed out since the last catch-up. Its caller will be back. */
+  private volatile boolean overdue;
+
   private @Nullable Sql connection;
   private long pausedUntilNanos;
   private long trustedUntilNanos;
@@ -91,6 +98,7 @@ public final class Database {
     this.pausedUntilNanos = time.nanos();
     this.trustedUntilNanos = time.nanos();
     this.caughtUpNanos = time.nanos();
+    this.committedNanos = time.nanos();
     // A native call would occupy one of the few carriers of virtual threads.
     this.thread =
         Executors.newSingleThreadExecutor(
@@ -118,6 +126,7 @@ public final class Database {
           ? stoppingProblem()
           : Problems.of(e).toException();
     } catch (TimeoutException _) {
+      overdue = true;
       result.cancel(false);
       throw unavailableProblem("The node is building its search index. Sales are not affected.");
     } catch (RejectedExecutionException _) {
@@ -147,8 +156,12 @@ public final class Database {
   }
 
   private void catchUpAndCommit(BackgroundBudget.Share budget) {
+    BooleanSupplier urgent = () -> closed || overdue || queries.get() > 0;
+    // Until the first catch-up, the node reports that it cannot search.
     try (SlicedWork work =
-        budget.beginPostponable(MAX_REFRESH_PAUSE, () -> closed || queries.get() > 0)) {
+        current
+            ? budget.beginPostponable(MAX_REFRESH_PAUSE, urgent)
+            : budget.beginSliced(MAX_FIRST_PAUSE, urgent)) {
       runWithRecovery(_ -> true, true, work::checkpoint);
     } catch (CancellationException _) {
       LOG.debug("The node stopped while updating the read model {}", name);
@@ -203,12 +216,14 @@ public final class Database {
       mirror.catchUp(sql);
     }
     current = true;
+    overdue = false;
     caughtUpNanos = beganNanos;
     return sql;
   }
 
   private void commit(Sql sql) throws IOException, SQLException {
     sql.commit();
+    committedNanos = time.nanos();
     if (sql.isRewriteRequested()) {
       file.rewrite(sql);
       connection = file.connect();
@@ -272,6 +287,11 @@ public final class Database {
 
   long lagSeconds() {
     return TimeUnit.NANOSECONDS.toSeconds(time.nanos() - caughtUpNanos);
+  }
+
+  /** Queries catch up, but only a commit makes that durable and removes erased data. */
+  long uncommittedSeconds() {
+    return TimeUnit.NANOSECONDS.toSeconds(time.nanos() - committedNanos);
   }
 
   long sizeBytes() {

@@ -21,7 +21,7 @@ public final class ReadModel implements AutoCloseable {
 
   private static final long REFRESH_MILLIS = 1000;
 
-  /** During a rush, only queries update a database until it lags this far behind. */
+  /** During a rush, only queries update a database until its last commit is this old. */
   private static final long RUSH_LAG_SECONDS = 30;
 
   private final Path folder;
@@ -78,7 +78,8 @@ public final class ReadModel implements AutoCloseable {
   private void refreshAll() {
     if (!budget.isPaused()) {
       databases.stream()
-          .filter(database -> !budget.isLimited() || database.lagSeconds() >= RUSH_LAG_SECONDS)
+          .filter(
+              database -> !budget.isLimited() || database.uncommittedSeconds() >= RUSH_LAG_SECONDS)
           .forEach(database -> database.refresh(budget));
     }
   }

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,8 +23,9 @@ class DatabaseTest {
 
   private final AdjustableTime time = new AdjustableTime();
   private final MetricRegistry metrics = new MetricRegistry(time);
+  private final AtomicBoolean spare = new AtomicBoolean(true);
   private final BackgroundBudget budget =
-      new BackgroundBudget(time, 2, () -> true, Duration.ofHours(1), metrics);
+      new BackgroundBudget(time, 2, spare::get, Duration.ofHours(1), metrics);
   private final CompletableFuture<Thread> indexer = new CompletableFuture<>();
   private volatile int written;
   private Database database;
@@ -67,6 +69,25 @@ class DatabaseTest {
 
     assertThat(written).isLessThan(ROWS);
     assertThat(database.isCurrent()).isFalse();
+  }
+
+  @Test
+  void shouldNotPostponeTheFirstCatchUp() {
+    spare.set(false);
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    database.refresh(budget.newShare("index"));
+
+    Until.holds("it begins", indexer::isDone);
+  }
+
+  @Test
+  void shouldNotCountAQueryAsACommit() {
+    time.advance(Duration.ofHours(1));
+
+    database.query(_ -> true);
+
+    assertThat(database.uncommittedSeconds()).isGreaterThanOrEqualTo(3600);
   }
 
   @Test

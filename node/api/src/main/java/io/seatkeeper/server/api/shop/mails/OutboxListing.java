@@ -56,8 +56,10 @@ final class OutboxListing {
     return REQUESTED.contains(kind) || kind.endsWith(ContactMails.REQUESTED) ? 1 : 0;
   }
 
+  /** During a rush, listing again would use up the share in which a backlog could be sent. */
   boolean isStale() {
-    return undispatched.isEmpty() || time.nanos() - staleNanos >= 0;
+    return undispatched.isEmpty()
+        || (time.nanos() - staleNanos >= 0 && !(budget.isLimited() && isBacklogged()));
   }
 
   /** Replaces the listing. During a rush, reading a long outbox takes several pauses. */

@@ -143,8 +143,12 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   private boolean dispatchDueMails() throws InterruptedException {
-    long untilNanos = time.nanos() + ROUND.toNanos();
     Queue<Waiting> listed = listing.undispatchedMails();
+    if (!listed.isEmpty()) {
+      // The pause that follows a long listing must not use up the round.
+      budget.awaitTurn();
+    }
+    long untilNanos = time.nanos() + ROUND.toNanos();
     boolean probing = throttled;
     while (!listed.isEmpty() && globalDelay.hasElapsed(time.nanos())) {
       if (probing && !throttled) {

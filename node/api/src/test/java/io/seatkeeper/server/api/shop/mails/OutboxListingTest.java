@@ -75,6 +75,18 @@ class OutboxListingTest {
     assertThat(listing.wantsMore(50_000)).isFalse();
   }
 
+  @Test
+  void shouldSendABacklogBeforeListingAgainDuringARush() {
+    listing.refresh(
+        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
+    time.advance(Duration.ofMinutes(1));
+    assertThat(listing.isStale()).isTrue();
+
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    assertThat(listing.isStale()).isFalse();
+  }
+
   private Waiting queued(String kind, int hoursAgo) {
     long since = time.millis() - Duration.ofHours(hoursAgo).toMillis();
     return new Waiting(
