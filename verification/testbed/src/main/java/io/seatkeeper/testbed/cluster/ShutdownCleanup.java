@@ -40,12 +40,19 @@ public final class ShutdownCleanup implements AutoCloseable {
     return part;
   }
 
-  /** Idempotent. A concurrent caller waits for the first. */
+  /**
+   * Idempotent. A concurrent caller waits for the first. A part that fails does not keep the others
+   * from ending, because they may be running processes.
+   */
   @Override
   public synchronized void close() {
     ended = true;
-    while (!parts.isEmpty()) {
-      parts.pop().close();
+    Part last = parts.poll();
+    if (last != null) {
+      Part others = this::close;
+      try (others) {
+        last.close();
+      }
     }
   }
 }

@@ -22,4 +22,19 @@ class ShutdownCleanupTest {
     assertThatIllegalStateException().isThrownBy(() -> cleanup.add(() -> ended.add("late")));
     assertThat(ended).containsExactly("cluster", "folder", "late");
   }
+
+  @Test
+  void shouldEndTheOthersWhenOneFails() {
+    List<String> ended = new ArrayList<>();
+    ShutdownCleanup cleanup = ShutdownCleanup.atExit();
+    cleanup.add(() -> ended.add("database"));
+    cleanup.add(
+        () -> {
+          throw new IllegalStateException("the folder is in use");
+        });
+
+    assertThatIllegalStateException().isThrownBy(cleanup::close).withMessageContaining("in use");
+
+    assertThat(ended).containsExactly("database");
+  }
 }
