@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment.stripe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.stripe.Stripe;
 import com.stripe.StripeClient;
 import com.stripe.exception.InvalidRequestException;
 import com.stripe.exception.PermissionException;
@@ -85,6 +86,8 @@ final class StripeApiClient {
     // The library uses the JDK's connection pool, which keeps only five idle connections unless
     // this property is set before its first use. A rush would need a TLS handshake for most calls.
     System.getProperties().putIfAbsent("http.maxConnections", "2048");
+    // Otherwise it stores an identifier in the home folder, and reports on each call with the next.
+    Stripe.enableTelemetry = false;
   }
 
   private final PaymentIntentService intents;
