@@ -91,12 +91,13 @@ public final class Providers {
     return Math.max(paymentsPerSecond(Mode.TEST), paymentsPerSecond(Mode.LIVE));
   }
 
-  /** The most reads a second that a provider's rate limit leaves this node; empty for no limit. */
+  /**
+   * The reads a second that the provider's rate limit leaves this node; empty for no limit. The
+   * live provider's limit comes first, because a sandbox's keys stay after going live.
+   */
   OptionalInt ownReadsPerSecond() {
-    return Stream.of(Mode.values())
-        .flatMap(mode -> Stream.ofNullable(rateLimit(mode)))
-        .mapToInt(SharedLimit::ownReadsPerSecond)
-        .max();
+    SharedLimit limit = rateLimit(live() == null ? Mode.TEST : Mode.LIVE);
+    return limit == null ? OptionalInt.empty() : OptionalInt.of(limit.ownReadsPerSecond());
   }
 
   private int paymentsPerSecond(Mode mode) {
