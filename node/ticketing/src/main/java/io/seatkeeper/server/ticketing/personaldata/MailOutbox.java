@@ -45,6 +45,11 @@ public final class MailOutbox {
   @io.avaje.jsonb.Json
   public record Waiting(String workspace, String group, long revision, QueuedEmail mail) {}
 
+  /** Whether this node is the one that sends the queued emails. */
+  public boolean isCoordinator() {
+    return personalData.isLeader();
+  }
+
   public UndeliveredMails undelivered() {
     return new UndeliveredMails(personalData, time);
   }

@@ -17,7 +17,7 @@ final class MailMetrics {
         "mail.waiting", "Emails in the outbox, on the sending node", listing::queuedCount);
     metricRegistry.gauge(
         "mail.waiting.seconds",
-        "Age of the oldest queued email that is not deferred",
+        "Age of the oldest unsent email that is not deferred",
         listing::oldestAgeSeconds);
     metricRegistry.gauge(
         "mail.put.off",

@@ -48,7 +48,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private static final long LOOKBACK_MILLIS = Duration.ofDays(1).toMillis();
 
   /**
-   * Above this backlog, all recently changed orders are rescanned instead. A change takes about 40
+   * Above this backlog, all recently changed orders are rescanned instead. A change takes about 60
    * bytes here, a small part of what its order takes in the state.
    */
   private static final int MAX_BACKLOG = 4_000_000;
@@ -63,7 +63,7 @@ public final class OrderNotificationTask implements AutoCloseable {
   private final NotificationService notifications;
   private final EventReminders reminders;
   private final OutboxSender outboxSender;
-  private final Queue<ChangedOrder> changedOrders = new ConcurrentLinkedQueue<>();
+  private final Queue<Unchecked> changedOrders = new ConcurrentLinkedQueue<>();
   private final AtomicInteger count = new AtomicInteger();
   private final Shard.Subscription subscription;
   private boolean leading;
@@ -106,6 +106,8 @@ public final class OrderNotificationTask implements AutoCloseable {
 
   private record ChangedOrder(Shard shard, int event, String order) {}
 
+  private record Unchecked(ChangedOrder changed, long sinceWallMillis) {}
+
   public ScheduledTask start(Scheduler scheduler) {
     ScheduledTask task =
         scheduler.newTask(
@@ -126,10 +128,14 @@ public final class OrderNotificationTask implements AutoCloseable {
             case OPEN, FAILED, EXPIRED -> false;
             case CONFIRMED, CAPTURED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED -> true;
           }) {
-        changedOrders.add(new ChangedOrder(shard, order.event(), order.order()));
-        count.incrementAndGet();
+        addChange(new ChangedOrder(shard, order.event(), order.order()));
       }
     }
+  }
+
+  private void addChange(ChangedOrder changed) {
+    changedOrders.add(new Unchecked(changed, time.millis()));
+    count.incrementAndGet();
   }
 
   private void runRound() throws InterruptedException {
@@ -189,12 +195,15 @@ public final class OrderNotificationTask implements AutoCloseable {
         checked < changes
             && (count.get() > MAX_BACKLOG / 2 || outboxSender.listing().wantsMore(checked));
         checked += NotificationService.BATCH) {
-      List<ChangedOrder> batch = changedOrders.stream().limit(NotificationService.BATCH).toList();
+      List<ChangedOrder> batch =
+          changedOrders.stream().limit(NotificationService.BATCH).map(Unchecked::changed).toList();
       queueDueMails(
           batch.stream().distinct().flatMap(changed -> findOrder(changed).stream()).toList());
       batch.forEach(_ -> changedOrders.remove());
       count.addAndGet(-batch.size());
     }
+    Unchecked oldest = changedOrders.peek();
+    outboxSender.listing().setUnqueuedSince(oldest == null ? 0 : oldest.sinceWallMillis);
   }
 
   private void queueDueMails(List<LoadedOrder> found) throws InterruptedException {
@@ -232,8 +241,7 @@ public final class OrderNotificationTask implements AutoCloseable {
       long since = time.millis() - LOOKBACK_MILLIS;
       for (OrderView order : shard.read(view -> view.indexes().ordersOfGroup(group))) {
         if (order.changedWallMillis() >= since) {
-          changedOrders.add(new ChangedOrder(shard, order.event(), order.reference()));
-          count.incrementAndGet();
+          addChange(new ChangedOrder(shard, order.event(), order.reference()));
         }
       }
       resumedGroups.remove();

@@ -21,6 +21,12 @@ final class OutboxListing {
   /** A longer queue is listed less often: 20,000 emails every five seconds. */
   private static final long NANOS_PER_MAIL = Duration.ofMillis(1).toNanos() / 4;
 
+  /**
+   * During a rush, listing often would use up the share in which a backlog could be sent. The
+   * metrics must still be renewed well before an alert fires on an email that has been sent.
+   */
+  private static final long MAX_RUSH_DELAY_NANOS = Duration.ofMinutes(5).toNanos();
+
   /** Anybody can cause these without paying, so tickets never wait behind them. */
   private static final Set<String> REQUESTED =
       Set.of(
@@ -42,6 +48,7 @@ final class OutboxListing {
   private volatile int waiting;
   private volatile int deferred;
   private volatile long oldestWallMillis;
+  private volatile long unqueuedWallMillis;
 
   OutboxListing(MailBackoff backoff, BackgroundBudget.Share budget, TimeSource time) {
     this.backoff = backoff;
@@ -56,10 +63,11 @@ final class OutboxListing {
     return REQUESTED.contains(kind) || kind.endsWith(ContactMails.REQUESTED) ? 1 : 0;
   }
 
-  /** During a rush, listing again would use up the share in which a backlog could be sent. */
   boolean isStale() {
+    long lateNanos = time.nanos() - staleNanos;
     return undispatched.isEmpty()
-        || (time.nanos() - staleNanos >= 0 && !(budget.isLimited() && isBacklogged()));
+        || lateNanos >= MAX_RUSH_DELAY_NANOS
+        || (lateNanos >= 0 && !(budget.isLimited() && isBacklogged()));
   }
 
   /** Replaces the listing. During a rush, reading a long outbox takes several pauses. */
@@ -91,6 +99,12 @@ final class OutboxListing {
     waiting = 0;
     deferred = 0;
     oldestWallMillis = 0;
+    unqueuedWallMillis = 0;
+  }
+
+  /** Sets the time of the oldest change that a rush has kept out of the outbox; 0 for none. */
+  void setUnqueuedSince(long wallMillis) {
+    unqueuedWallMillis = wallMillis;
   }
 
   /** The listed emails that the sender has not taken out yet. */
@@ -107,10 +121,13 @@ final class OutboxListing {
     return deferred;
   }
 
-  /** The age of the oldest email that is not deferred. */
+  /** The age of the oldest email that is not deferred, whether or not it is in the outbox yet. */
   long oldestAgeSeconds() {
-    long oldest = oldestWallMillis;
-    return oldest == 0 ? 0 : Math.max(0, (time.millis() - oldest) / 1000);
+    return Math.max(ageSeconds(oldestWallMillis), ageSeconds(unqueuedWallMillis));
+  }
+
+  private long ageSeconds(long wallMillis) {
+    return wallMillis == 0 ? 0 : Math.max(0, (time.millis() - wallMillis) / 1000);
   }
 
   /**

@@ -231,7 +231,9 @@ public final class OutboxSender implements AutoCloseable {
   private @Nullable Delay send(Waiting mail, Delay before, MailConnection connection)
       throws InterruptedException {
     MailTransport.Session session = transport.currentSession();
-    if (session == null
+    // A rush can pause a round for longer than the next leader waits for this one.
+    if (!mailOutbox.isCoordinator()
+        || session == null
         || transport.lacksAddress(session)
         || isMoving(mail)
         || !mailOutbox.isStillQueued(mail)) {

@@ -46,6 +46,15 @@ class OutboxListingTest {
   }
 
   @Test
+  void shouldCountEmailsThatAreNotQueuedYetInTheWaitingTime() {
+    listing.refresh(Stream.of(queued(NotificationService.TICKETS, 1)));
+
+    listing.setUnqueuedSince(queued(NotificationService.TICKETS, 5).mail().since());
+
+    assertThat(listing.oldestAgeSeconds()).isBetween(5 * 3600L, 6 * 3600L);
+  }
+
+  @Test
   void shouldWantNoMoreEmailsWithABacklogInARush() {
     listing.refresh(
         IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
@@ -85,6 +94,17 @@ class OutboxListingTest {
     budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
 
     assertThat(listing.isStale()).isFalse();
+  }
+
+  @Test
+  void shouldListAgainEveryFewMinutesOfALongRush() {
+    listing.refresh(
+        IntStream.range(0, 100).mapToObj(age -> queued(NotificationService.TICKETS, age)));
+    time.advance(Duration.ofMinutes(6));
+
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+
+    assertThat(listing.isStale()).isTrue();
   }
 
   private Waiting queued(String kind, int hoursAgo) {
