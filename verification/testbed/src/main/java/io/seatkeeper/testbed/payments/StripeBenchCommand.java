@@ -1,6 +1,7 @@
 package io.seatkeeper.testbed.payments;
 
 import io.seatkeeper.server.cli.ExitCode;
+import io.seatkeeper.server.cli.NodeProcess;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
@@ -77,7 +78,7 @@ public final class StripeBenchCommand implements Callable<Integer> {
   @Option(
       names = "--warm",
       paramLabel = "SECONDS",
-      defaultValue = "45",
+      defaultValue = "90",
       description = "Warm-up time for each method (default: ${DEFAULT-VALUE}).")
   private int warmSeconds;
 
@@ -142,7 +143,10 @@ public final class StripeBenchCommand implements Callable<Integer> {
     }
     LocalCluster cluster =
         launcher.prepareCluster(
-            nodes, 1, ClusterProcessFactory.forNodes(nodes).withSettings(settings), _ -> {});
+            nodes,
+            1,
+            ClusterProcessFactory.processes(NodeProcess.Surroundings.NONE).withSettings(settings),
+            _ -> {});
     cluster.start();
     return new StripeBench.Nodes(
         cluster.urls(),

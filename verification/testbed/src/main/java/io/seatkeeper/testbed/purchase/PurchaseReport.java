@@ -30,8 +30,8 @@ public final class PurchaseReport {
   private static final List<Target> TARGETS =
       List.of(
           new Target(
-              PurchaseWorkload.RANDOM, PurchaseSystem.SEATKEEPER1, PurchaseSystem.POSTGRES, 2),
-          new Target(PurchaseWorkload.RANDOM, PurchaseSystem.HAPROXY3, PurchaseSystem.POSTGRES3, 1),
+              PurchaseWorkload.RANDOM, PurchaseSystem.SEATKEEPER1, PurchaseSystem.POSTGRES, 2.5),
+          new Target(PurchaseWorkload.RANDOM, PurchaseSystem.HAPROXY3, PurchaseSystem.POSTGRES3, 2),
           new Target(
               PurchaseWorkload.RANDOM, PurchaseSystem.HAPROXY3, PurchaseSystem.SERVICE3, 1.25),
           new Target(PurchaseWorkload.BEST, PurchaseSystem.HAPROXY3, PurchaseSystem.SERVICE3, 3));
