@@ -47,7 +47,7 @@ public final class Database {
   private static final Logger LOG = LoggerFactory.getLogger(Database.class);
 
   /** Less than the box office waits for a response. */
-  private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
+  static final Duration QUERY_TIMEOUT = Duration.ofSeconds(15);
 
   private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
@@ -68,6 +68,7 @@ public final class Database {
   private final DatabaseFile file;
   private final Supplier<String> stamp;
   private final TimeSource time;
+  private final Duration queryTimeout;
   private final List<Mirror> mirrors = new CopyOnWriteArrayList<>();
   private final ExecutorService thread;
   private final AtomicBoolean refreshing = new AtomicBoolean();
@@ -90,11 +91,13 @@ public final class Database {
     T run(Sql sql) throws SQLException;
   }
 
-  Database(Path folder, String name, Supplier<String> stamp, TimeSource time) {
+  Database(
+      Path folder, String name, Supplier<String> stamp, TimeSource time, Duration queryTimeout) {
     this.name = name;
     this.file = new DatabaseFile(folder.resolve(name + ".db"), () -> closed);
     this.stamp = stamp;
     this.time = time;
+    this.queryTimeout = queryTimeout;
     this.pausedUntilNanos = time.nanos();
     this.trustedUntilNanos = time.nanos();
     this.caughtUpNanos = time.nanos();
@@ -120,7 +123,7 @@ public final class Database {
     queries.incrementAndGet();
     try {
       thread.execute(result);
-      return result.get(QUERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+      return result.get(queryTimeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof CancellationException
           ? stoppingProblem()

@@ -48,7 +48,12 @@ public final class ReadModel implements AutoCloseable {
   /** Declares a database. Its file is opened on first use. */
   public Database addDatabase(String name) {
     Database database =
-        new Database(folder, name, () -> VERSION + " " + incarnation.getAsLong(), time);
+        new Database(
+            folder,
+            name,
+            () -> VERSION + " " + incarnation.getAsLong(),
+            time,
+            Database.QUERY_TIMEOUT);
     databases.add(database);
     return database;
   }

@@ -27,6 +27,7 @@ class DatabaseTest {
   private final BackgroundBudget budget =
       new BackgroundBudget(time, 2, spare::get, Duration.ofHours(1), metrics);
   private final CompletableFuture<Thread> indexer = new CompletableFuture<>();
+  private volatile CompletableFuture<Boolean> mayWrite = CompletableFuture.completedFuture(true);
   private volatile int written;
   private Database database;
 
@@ -40,6 +41,7 @@ class DatabaseTest {
     @Override
     public void catchUp(Sql sql) throws SQLException {
       indexer.complete(Thread.currentThread());
+      mayWrite.join();
       for (int row = written; row < ROWS; row++) {
         time.advance(Duration.ofSeconds(2));
         sql.update("INSERT INTO numbers VALUES (?)", row);
@@ -53,7 +55,7 @@ class DatabaseTest {
 
   @BeforeEach
   void open(@TempDir Path folder) {
-    database = new Database(folder, "numbers", () -> "stamp", time);
+    database = new Database(folder, "numbers", () -> "stamp", time, Database.QUERY_TIMEOUT);
     database.addMirror(new SlowMirror());
   }
 
@@ -97,6 +99,22 @@ class DatabaseTest {
     long rows = database.query(sql -> sql.queryLong("SELECT count(*) FROM numbers"));
 
     assertThat(rows).isEqualTo(ROWS);
+  }
+
+  @Test
+  void shouldNotPauseAgainAfterAQueryHasTimedOut(@TempDir Path folder) {
+    database.close();
+    database = new Database(folder, "impatient", () -> "stamp", time, Duration.ZERO);
+    database.addMirror(new SlowMirror());
+    mayWrite = new CompletableFuture<>();
+    budget.recordChanges(BackgroundBudget.RUSH_CHANGES);
+    database.refresh(budget.newShare("index"));
+    assertThatThrownBy(this::count).hasMessageContaining("building its search index");
+
+    mayWrite.complete(true);
+
+    // Otherwise it would pause for ten seconds after each row.
+    Until.holds("it catches up", Duration.ofSeconds(30), database::isCurrent);
   }
 
   @Test
