@@ -17,7 +17,7 @@ public record PersonalDataLimits(long records, long bytes) {
 
   /**
    * Besides its content, a record was measured to take 370 bytes, or 470 without compressed
-   * pointers. So data at both limits takes 30 to 35 % of the heap.
+   * pointers. Its email address adds about 60. So data at both limits takes 30 to 40 % of the heap.
    */
   private static final PersonalDataLimits PER_STEP = new PersonalDataLimits(125_000, 32L << 20);
 

@@ -11,7 +11,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** All personal data records, by name and by expiry time. */
+/** All personal data records, by name, by email address and by expiry time. */
 final class PersonalDataTable {
   private final Map<Kind, RecordsOfKind> kinds = new LinkedHashMap<>();
   private final TreeSet<PersonalDataRecord> ending = new TreeSet<>(PersonalDataTable::compareByEnd);
@@ -108,6 +108,14 @@ final class PersonalDataTable {
   List<PersonalDataRecord> withKeyPrefix(String workspace, String kind, String prefix) {
     RecordsOfKind records = kinds.get(new Kind(workspace, kind));
     return records == null ? List.of() : records.withKeyPrefix(prefix);
+  }
+
+  /** See {@link PersonalDataView#candidatesForAddress}. */
+  List<PersonalDataRecord> candidatesForAddress(String workspace, String address) {
+    return kinds.entrySet().stream()
+        .filter(kind -> kind.getKey().workspace.equals(workspace))
+        .flatMap(kind -> kind.getValue().candidatesForAddress(address))
+        .toList();
   }
 
   /** A copy, in no particular order. */

@@ -28,6 +28,16 @@ public final class PersonalDataView implements StateMachineProgressView {
     return state.table().withKeyPrefix(workspace, kind, prefix);
   }
 
+  /**
+   * The records of every kind that have an email address, in no particular order. A few may have
+   * another address with the same hash, so the caller must compare them.
+   *
+   * @param address {@link AddressField#normalise normalised}
+   */
+  public List<PersonalDataRecord> candidatesForAddress(String workspace, String address) {
+    return state.table().candidatesForAddress(workspace, address);
+  }
+
   /** The records of all workspaces, in no particular order. */
   public List<PersonalDataRecord> all() {
     return state.table().all();

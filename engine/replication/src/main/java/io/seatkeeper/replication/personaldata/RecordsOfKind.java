@@ -7,13 +7,15 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The records of one kind in one workspace, by key. */
+/** The records of one kind in one workspace, by key and by email address. */
 final class RecordsOfKind {
   private final String workspace;
   private final String kind;
   private final Map<String, PersonalDataRecord> byKey = new LinkedHashMap<>();
+  private final KeysByAddress byAddress = new KeysByAddress();
 
   /** For the records of orders, null until the first scan: a sale only looks them up. */
   private @Nullable NavigableSet<String> sortedKeys;
@@ -40,6 +42,7 @@ final class RecordsOfKind {
     if (before == null && sortedKeys != null) {
       sortedKeys.add(record.key());
     }
+    byAddress.update(record.key(), before, record);
     return before;
   }
 
@@ -47,7 +50,14 @@ final class RecordsOfKind {
     if (sortedKeys != null) {
       sortedKeys.remove(key);
     }
-    return byKey.remove(key);
+    PersonalDataRecord before = byKey.remove(key);
+    byAddress.update(key, before, null);
+    return before;
+  }
+
+  /** See {@link PersonalDataView#candidatesForAddress}. */
+  Stream<PersonalDataRecord> candidatesForAddress(String address) {
+    return byAddress.candidates(address).map(key -> Objects.requireNonNull(byKey.get(key)));
   }
 
   /** The records whose keys begin with a text, by key. */

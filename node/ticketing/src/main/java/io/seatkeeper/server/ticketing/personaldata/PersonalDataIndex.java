@@ -9,12 +9,14 @@ import io.seatkeeper.server.text.SearchText;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds personal data by anything but its key. The index yields keys; the records are read from the
- * store. Methods throw like those of {@link PersonalDataStore}, and are not for event loops.
+ * Finds personal data by anything but its key. Only {@link #recordsWithAddress} and {@link
+ * #buyersWithAddress} are answered from memory; the other methods wait for the read model, which
+ * yields keys. Methods throw like those of {@link PersonalDataStore}, and are not for event loops.
  */
 public final class PersonalDataIndex {
   private final PersonalDataStore store;
@@ -99,13 +101,18 @@ public final class PersonalDataIndex {
     return keys;
   }
 
-  /** The records of every kind about the person with an email address. */
+  /**
+   * The records of every kind about the person with an email address, by kind and key. Buyers wait
+   * for this, so it does not use the read model, which a rush postpones.
+   */
   public List<PersonalDataRecord> recordsWithAddress(String workspace, String mail) {
     String address = PersonalDataStore.normaliseAddress(mail);
-    return selectRecords(
-            workspace, "by_mail WHERE workspace = ? AND mail = ? ORDER BY kind, key", address)
-        .stream()
+    List<PersonalDataRecord> candidates =
+        store.read(view -> view.candidatesForAddress(workspace, address));
+    return candidates.stream()
         .filter(record -> address.equals(PersonalDataStore.addressOf(record)))
+        .filter(store.fences()::isVisible)
+        .sorted(Comparator.comparing(PersonalDataRecord::name))
         .toList();
   }
 

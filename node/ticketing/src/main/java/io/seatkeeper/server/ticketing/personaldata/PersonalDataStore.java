@@ -6,6 +6,7 @@ import io.seatkeeper.core.outcome.Outcome.PaperStored;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
+import io.seatkeeper.replication.personaldata.AddressField;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
@@ -28,7 +29,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -214,7 +214,7 @@ public final class PersonalDataStore {
 
   /** The form in which email addresses are compared. */
   public static String normaliseAddress(String mail) {
-    return mail.strip().toLowerCase(Locale.ROOT);
+    return AddressField.normalise(mail);
   }
 
   /** An order's buyer or, if none is stored, its receipt recipient; null if neither is. */

@@ -167,7 +167,6 @@ public final class TicketRecipientStore {
         .toList();
   }
 
-  /** Queries the read model. */
   public List<StoredRecipient> findByAddress(String workspace, String mail) {
     return personalData.index().recordsWithAddress(workspace, mail).stream()
         .filter(KIND::matches)

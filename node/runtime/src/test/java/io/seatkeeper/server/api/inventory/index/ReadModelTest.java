@@ -190,12 +190,56 @@ class ReadModelTest {
     assertThat(settlement).contains("purged", "\"total\":6750");
   }
 
-  @Test
-  void shouldKeepSellingWhileItCannotBeWritten() throws IOException {
+  private void restartWithoutReadModel() throws IOException {
     server.close();
     DurableFiles.deleteTree(server.readModel());
     Files.writeString(server.readModel(), "in the way");
     restart();
+  }
+
+  private Response saveAddress(TestShop shop, Opened order, String mail) {
+    String buyer = JsonObject.of("key", order.key(), "mail", mail).encode();
+    String path = shop.path("/orders/" + order.order() + "/buyer");
+    return server.send("PUT", path, server.publicKey(), buyer, Map.of());
+  }
+
+  private Response payAs(TestShop shop, Opened order, String mail) {
+    succeeded(saveAddress(shop, order, mail));
+    return shop.pay(order, TestCard.SUCCEEDS);
+  }
+
+  @Test
+  void shouldCorrectAnAddressUnderALimitWhileItCannotBeWritten() throws IOException {
+    TestShop before = TestShop.open(server, "gala");
+    succeeded(server.patch(before.path(""), "{\"settings\":{\"purchaseLimit\":1}}"));
+    Opened order = before.order("Stalls-A-1");
+    succeeded(payAs(before, order, "mistyped@example.org"));
+    restartWithoutReadModel();
+    TestShop shop = before.on(server);
+
+    succeeded(saveAddress(shop, order, "ada@example.org"));
+
+    succeeded(payAs(shop, shop.order("Stalls-A-2"), "mistyped@example.org"));
+    assertThat(payAs(shop, shop.order("Stalls-A-3"), "ada@example.org").code())
+        .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldLetABuyerRemoveTheAddressWhileItCannotBeWritten() throws IOException {
+    restartWithoutReadModel();
+    TestShop shop = TestShop.open(server, "gala");
+    Opened order = shop.order("Stalls-A-1");
+    succeeded(payAs(shop, order, "ada@example.org"));
+
+    succeeded(saveAddress(shop, order, ""));
+
+    assertThat(server.get(shop.path("/orders/" + order.order() + "/buyer")).body())
+        .doesNotContain("ada@");
+  }
+
+  @Test
+  void shouldKeepSellingWhileItCannotBeWritten() throws IOException {
+    restartWithoutReadModel();
     TestShop shop = TestShop.open(server, "gala");
     succeeded(server.put(shop.path("/show"), "{\"listed\":true,\"subtitle\":\"Tonight\"}"));
     Opened order = sell(shop, "Stalls-A-1", "ada");

@@ -101,10 +101,11 @@ class CheckoutTest {
   }
 
   private static boolean hasPurchase(String mail) {
-    return server
-        .post("/v1/people/copy", JsonObject.of("mail", mail).encode())
-        .body()
-        .contains("\"purchase\"");
+    return copyOf(mail).contains("\"purchase\"");
+  }
+
+  private static String copyOf(String mail) {
+    return server.post("/v1/people/copy", JsonObject.of("mail", mail).encode()).body();
   }
 
   private static void importGuest(TestShop shop, String mail) {
@@ -158,6 +159,29 @@ class CheckoutTest {
 
     assertThat(pay(shop, shop.order("Stalls-A-3"), "{'mail':'Ada+2@example.org'}").code())
         .isEqualTo("PURCHASE_LIMIT_EXCEEDED");
+  }
+
+  @Test
+  void shouldFindAnAddressWithUnusualCharacters() {
+    TestShop shop = TestShop.open(server, "unusual");
+    Opened order = shop.order("Stalls-A-1");
+
+    for (String mail : List.of("Jürgen@example.org", "a\\b/c@example.org", "𠮷田@example.org")) {
+      succeeded(server.put(buyerOf(shop, order), JsonObject.of("mail", mail).encode()));
+
+      assertThat(copyOf(mail)).as(mail).contains(order.order());
+    }
+  }
+
+  @Test
+  void shouldNotConfuseAddressesWithTheSameHash() {
+    TestShop shop = TestShop.open(server, "hashes");
+    Opened order = shop.order("Stalls-A-1");
+
+    succeeded(put(buyerOf(shop, order), "{'mail':'an@example.org'}"));
+
+    assertThat("c0@example.org").hasSameHashCodeAs("an@example.org");
+    assertThat(copyOf("c0@example.org")).doesNotContain(order.order());
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.payments;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
@@ -10,6 +11,8 @@ import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.OrderName;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,6 +36,7 @@ class LatePaymentTest {
   @AutoClose private static TestServer server;
   private static int events;
 
+  private ScriptedBank bank = BANK;
   private TestShop shop;
   private Opened order;
   private OrderName name;
@@ -50,15 +54,20 @@ class LatePaymentTest {
 
   @BeforeEach
   void openOrder() {
-    shop = TestShop.open(server, "show" + ++events);
+    openOrder(server);
+  }
+
+  private void openOrder(TestServer node) {
+    shop = TestShop.open(node, "show" + ++events);
     order = shop.order(SEAT);
     name = new OrderName(shop.event(), order.order());
     address = shop.event() + "@example.org";
-    saveBuyer();
+    saveBuyer(order);
   }
 
-  private void saveBuyer() {
-    succeeded(server.put(path("/buyer"), JsonObject.of("mail", address).encode()));
+  private void saveBuyer(Opened of) {
+    String path = shop.path("/orders/" + of.order() + "/buyer");
+    succeeded(shop.server().put(path, JsonObject.of("mail", address).encode()));
   }
 
   private String path(String rest) {
@@ -73,16 +82,18 @@ class LatePaymentTest {
 
   private void expireDuringPayment() {
     pay(ScriptedBank.SLOW);
-    server.advanceUntil(
-        "it expires", Duration.ofMinutes(5), () -> shop.state(order).equals("expired"));
+    shop.server()
+        .advanceUntil(
+            "it expires", Duration.ofMinutes(5), () -> shop.state(order).equals("expired"));
   }
 
   private String stateAfterArrival() {
-    BANK.arrive(name);
-    server.advanceUntil(
-        "the payment is recorded",
-        Duration.ofSeconds(2),
-        () -> Set.of("captured", "refund-due").contains(shop.state(order)));
+    bank.arrive(name);
+    shop.server()
+        .advanceUntil(
+            "the payment is recorded",
+            Duration.ofSeconds(2),
+            () -> Set.of("captured", "refund-due").contains(shop.state(order)));
     return shop.state(order);
   }
 
@@ -113,6 +124,25 @@ class LatePaymentTest {
         });
 
     assertThat(stateAfterArrival()).isEqualTo("refund-due");
+  }
+
+  @Test
+  void shouldDecideALateBookingWithoutTheReadModel(@TempDir Path other) throws IOException {
+    TestServer stopped = TestServer.startAdjustable(other);
+    stopped.close();
+    DurableFiles.deleteTree(stopped.readModel());
+    Files.writeString(stopped.readModel(), "in the way");
+    bank = new ScriptedBank();
+    try (TestServer node = stopped.restarted(bank.settings())) {
+      openOrder(node);
+      expireDuringPayment();
+      assertThat(stateAfterArrival()).isEqualTo("captured");
+
+      openOrder(node);
+      expireDuringPayment();
+      saveBuyer(shop.order("Stalls-A-2"));
+      assertThat(stateAfterArrival()).as("after another order").isEqualTo("refund-due");
+    }
   }
 
   @Test
