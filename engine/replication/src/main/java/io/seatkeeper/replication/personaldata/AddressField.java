@@ -2,8 +2,11 @@ package io.seatkeeper.replication.personaldata;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.Arrays;
-import java.util.HexFormat;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import java.io.IOException;
 import java.util.Locale;
 
 /**
@@ -13,8 +16,9 @@ import java.util.Locale;
  * throw.
  */
 public final class AddressField {
-  private static final byte[] NAME = "mail".getBytes(UTF_8);
-  private static final int ESCAPE_DIGITS = 4;
+  /** Lenient, because an erasure would miss a record whose address cannot be read. */
+  private static final JsonFactory JSON =
+      JsonFactory.builder().enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS).build();
 
   private AddressField() {}
 
@@ -25,83 +29,18 @@ public final class AddressField {
 
   /** The normalised address; empty if the field is missing or is not a text. */
   static String read(byte[] json) {
-    int depth = 0;
-    int at = 0;
-    while (at < json.length) {
-      switch (json[at]) {
-        case '{', '[' -> depth++;
-        case '}', ']' -> depth--;
-        case '"' -> {
-          int end = closingQuote(json, at);
-          if (depth == 1 && Arrays.equals(json, at + 1, end, NAME, 0, NAME.length)) {
-            int next = skipSpaces(json, end + 1);
-            if (next < json.length && json[next] == ':') {
-              return normalise(textAt(json, skipSpaces(json, next + 1)));
-            }
-          }
-          at = end;
+    try (JsonParser parser = JSON.createParser(new String(json, UTF_8))) {
+      parser.nextToken();
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        if (parser.nextToken() == JsonToken.VALUE_STRING && parser.currentName().equals("mail")) {
+          return normalise(parser.getText());
         }
-        default -> {}
+        parser.skipChildren();
       }
-      at++;
-    }
-    return "";
-  }
-
-  private static int closingQuote(byte[] json, int opening) {
-    int at = opening + 1;
-    while (at < json.length && json[at] != '"') {
-      at += json[at] == '\\' ? 2 : 1;
-    }
-    return Math.min(at, json.length);
-  }
-
-  private static int skipSpaces(byte[] json, int from) {
-    int at = from;
-    while (at < json.length && Character.isWhitespace(json[at])) {
-      at++;
-    }
-    return at;
-  }
-
-  private static String textAt(byte[] json, int at) {
-    if (at >= json.length || json[at] != '"') {
+      return "";
+    } catch (IOException _) {
+      // The log stores any bytes, and these are not JSON.
       return "";
     }
-    String text = new String(json, at + 1, closingQuote(json, at) - at - 1, UTF_8);
-    return text.indexOf('\\') < 0 ? text : unescape(text);
-  }
-
-  private static String unescape(String text) {
-    StringBuilder plain = new StringBuilder(text.length());
-    int at = 0;
-    while (at < text.length()) {
-      char next = text.charAt(at++);
-      if (next != '\\' || at == text.length()) {
-        plain.append(next);
-      } else if (text.charAt(at) == 'u' && hasHexDigits(text, at + 1)) {
-        plain.append((char) HexFormat.fromHexDigits(text, at + 1, at + 1 + ESCAPE_DIGITS));
-        at += 1 + ESCAPE_DIGITS;
-      } else {
-        plain.append(unescape(text.charAt(at++)));
-      }
-    }
-    return plain.toString();
-  }
-
-  private static char unescape(char letter) {
-    return switch (letter) {
-      case 'b' -> '\b';
-      case 'f' -> '\f';
-      case 'n' -> '\n';
-      case 'r' -> '\r';
-      case 't' -> '\t';
-      default -> letter;
-    };
-  }
-
-  private static boolean hasHexDigits(String text, int from) {
-    return from + ESCAPE_DIGITS <= text.length()
-        && text.substring(from, from + ESCAPE_DIGITS).chars().allMatch(HexFormat::isHexDigit);
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** All personal data records, by name, by email address and by expiry time. */
@@ -111,9 +112,11 @@ final class PersonalDataTable {
   }
 
   /** See {@link PersonalDataView#candidatesForAddress}. */
-  List<PersonalDataRecord> candidatesForAddress(String workspace, String address) {
+  List<PersonalDataRecord> candidatesForAddress(
+      String workspace, Predicate<String> wanted, String address) {
     return kinds.entrySet().stream()
         .filter(kind -> kind.getKey().workspace.equals(workspace))
+        .filter(kind -> wanted.test(kind.getKey().name))
         .flatMap(kind -> kind.getValue().candidatesForAddress(address))
         .toList();
   }

@@ -4,6 +4,7 @@ import io.seatkeeper.core.log.ChangeJournal.Changes;
 import io.seatkeeper.core.log.ChangeJournal.Cursor;
 import io.seatkeeper.core.log.StateMachineProgressView;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** A read-only view of personal data, valid between two log entries. */
@@ -29,13 +30,14 @@ public final class PersonalDataView implements StateMachineProgressView {
   }
 
   /**
-   * The records of every kind that have an email address, in no particular order. A few may have
+   * The records of some kinds that have an email address, in no particular order. A few may have
    * another address with the same hash, so the caller must compare them.
    *
    * @param address {@link AddressField#normalise normalised}
    */
-  public List<PersonalDataRecord> candidatesForAddress(String workspace, String address) {
-    return state.table().candidatesForAddress(workspace, address);
+  public List<PersonalDataRecord> candidatesForAddress(
+      String workspace, Predicate<String> kinds, String address) {
+    return state.table().candidatesForAddress(workspace, kinds, address);
   }
 
   /** The records of all workspaces, in no particular order. */

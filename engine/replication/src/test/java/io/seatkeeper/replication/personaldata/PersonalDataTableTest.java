@@ -41,7 +41,7 @@ final class PersonalDataTableTest {
         default -> put(name, now / 5, (now + random.nextInt(300)) / 100 * 100L, content(random));
       }
       String address = ADDRESSES.get(random.nextInt(ADDRESSES.size()));
-      assertThat(table.candidatesForAddress(name.workspace(), address))
+      assertThat(table.candidatesForAddress(name.workspace(), _ -> true, address))
           .as("seed %d", seed)
           .containsExactlyInAnyOrderElementsOf(modelWithAddress(name.workspace(), address));
       assertThat(table.get(name)).as("seed %d", seed).isEqualTo(model.get(name));
@@ -56,6 +56,7 @@ final class PersonalDataTableTest {
         "{'mail':' Ada@Example.ORG '}",
         "{ 'mail' :\n 'ada@example.org' }",
         "{'mail':'\\u0041da@example.org\\t'}",
+        "{'name':'Ada\tLovelace','mail':'ada@example.org'}",
         "{'name':'mail','mail':'ada@example.org'}",
         "{'name':'\\'mail\\':\\'eva@example.org\\' {[\\\\','mail':'ada@example.org'}",
         "{'mails':[{'mail':'eva@example.org'}],'mail':'ada@example.org'}"
@@ -63,7 +64,7 @@ final class PersonalDataTableTest {
   void shouldFindAnAddressHoweverItIsWritten(String json) {
     put(json.replace('\'', '"').getBytes(UTF_8));
 
-    assertThat(table.candidatesForAddress("w", ADA)).hasSize(1);
+    assertThat(table.candidatesForAddress("w", "order"::equals, ADA)).hasSize(1);
   }
 
   @ParameterizedTest
@@ -77,7 +78,14 @@ final class PersonalDataTableTest {
   void shouldTakeNoOtherFieldForTheAddress(String json) {
     put(json.replace('\'', '"').getBytes(UTF_8));
 
-    assertThat(table.candidatesForAddress("w", ADA)).isEmpty();
+    assertThat(table.candidatesForAddress("w", "order"::equals, ADA)).isEmpty();
+  }
+
+  @Test
+  void shouldFindAnAddressOnlyInTheWantedKinds() {
+    put(content(ADA).toArray());
+
+    assertThat(table.candidatesForAddress("w", "purchase"::equals, ADA)).isEmpty();
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 import io.seatkeeper.replication.personaldata.PersonalDataLog;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord.Name;
+import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.readmodel.Database;
 import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.text.SearchText;
@@ -11,6 +12,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -102,13 +104,19 @@ public final class PersonalDataIndex {
   }
 
   /**
-   * The records of every kind about the person with an email address, by kind and key. Buyers wait
-   * for this, so it does not use the read model, which a rush postpones.
+   * The records of one kind about the person with an email address, by key. Buyers wait for this,
+   * so it does not use the read model, which a rush postpones.
    */
-  public List<PersonalDataRecord> recordsWithAddress(String workspace, String mail) {
+  public List<PersonalDataRecord> recordsWithAddress(
+      String workspace, PersonalDataKind<?> kind, String mail) {
+    return recordsOfKinds(workspace, kind.name()::equals, mail);
+  }
+
+  private List<PersonalDataRecord> recordsOfKinds(
+      String workspace, Predicate<String> kinds, String mail) {
     String address = PersonalDataStore.normaliseAddress(mail);
     List<PersonalDataRecord> candidates =
-        store.read(view -> view.candidatesForAddress(workspace, address));
+        store.read(view -> view.candidatesForAddress(workspace, kinds, address));
     return candidates.stream()
         .filter(record -> address.equals(PersonalDataStore.addressOf(record)))
         .filter(store.fences()::isVisible)
@@ -116,10 +124,13 @@ public final class PersonalDataIndex {
         .toList();
   }
 
-  /** The same with the metadata of the person's orders, and any other that has the address. */
+  /**
+   * The person's records of every kind, with their orders' metadata and any other that has the
+   * address.
+   */
   public List<PersonalDataRecord> recordsAbout(String workspace, String mail) {
     String address = PersonalDataStore.normaliseAddress(mail);
-    List<PersonalDataRecord> own = recordsWithAddress(workspace, mail);
+    List<PersonalDataRecord> own = recordsOfKinds(workspace, _ -> true, mail);
     Stream<String> ordered =
         own.stream().filter(PersonalDataStore.ORDER::matches).map(PersonalDataRecord::key);
     // SQLite changes the case of ASCII letters only, so it selects by the at sign.
@@ -166,7 +177,7 @@ public final class PersonalDataIndex {
 
   /** The buyers with an email address. */
   public List<StoredBuyer> buyersWithAddress(String workspace, String mail) {
-    return toBuyers(recordsWithAddress(workspace, mail));
+    return toBuyers(recordsWithAddress(workspace, PersonalDataStore.ORDER, mail));
   }
 
   /** The buyers whose orders were not paid when they were stored. */

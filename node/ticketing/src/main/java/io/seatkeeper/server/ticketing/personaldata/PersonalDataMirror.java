@@ -32,7 +32,6 @@ final class PersonalDataMirror implements Mirror {
         failed_mails INTEGER, failed_at INTEGER, unconfirmed_mail_at INTEGER);
       -- Keys are long and random. An index of their hashes is small enough for the page cache.
       CREATE INDEX records_by_key ON records (key_hash);
-      CREATE INDEX by_mail ON records (workspace, mail) WHERE mail IS NOT NULL;
       CREATE INDEX by_event ON records (workspace, event, ends_at) WHERE event IS NOT NULL;
       CREATE INDEX by_revision ON records (workspace, revision, event) WHERE event IS NOT NULL;
       CREATE INDEX unpaid ON records (workspace) WHERE unpaid;

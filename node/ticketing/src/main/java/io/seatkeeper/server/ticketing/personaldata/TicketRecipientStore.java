@@ -168,8 +168,7 @@ public final class TicketRecipientStore {
   }
 
   public List<StoredRecipient> findByAddress(String workspace, String mail) {
-    return personalData.index().recordsWithAddress(workspace, mail).stream()
-        .filter(KIND::matches)
+    return personalData.index().recordsWithAddress(workspace, KIND, mail).stream()
         .map(TicketRecipientStore::parse)
         .toList();
   }

@@ -266,8 +266,8 @@ public final class AddressLimit implements MoveParticipant {
   List<PersonalDataRecord> purchaseRecords(String workspace, String reference, String mail) {
     return mail.isEmpty()
         ? List.of()
-        : personalData.index().recordsWithAddress(workspace, mail).stream()
-            .filter(record -> KIND.matches(record) && orderReference(record).equals(reference))
+        : personalData.index().recordsWithAddress(workspace, KIND, mail).stream()
+            .filter(record -> orderReference(record).equals(reference))
             .toList();
   }
 

@@ -42,8 +42,10 @@ public record LateBookingRule(
   /** A buyer who has placed or paid another order since this one began does not want both. */
   private boolean hasOrderedAgain(LoadedOrder late, String mail) {
     String workspace = late.event().workspace();
-    return personalData.index().recordsWithAddress(workspace, mail).stream()
-        .filter(PersonalDataStore.ORDER::matches)
+    return personalData
+        .index()
+        .recordsWithAddress(workspace, PersonalDataStore.ORDER, mail)
+        .stream()
         .map(PersonalDataStore.ORDER::parse)
         .filter(buyer -> late.eventKeys().contains(buyer.event()))
         .flatMap(

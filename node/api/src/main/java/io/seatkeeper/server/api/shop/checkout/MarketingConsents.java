@@ -153,9 +153,7 @@ public final class MarketingConsents {
   int withdraw(String workspace, String mail) throws InterruptedException {
     personalData.fences().requireNoneIncoming();
     List<PersonalDataRecord> removals =
-        personalData.index().recordsWithAddress(workspace, mail).stream()
-            .filter(KIND::matches)
-            .toList();
+        personalData.index().recordsWithAddress(workspace, KIND, mail);
     personalData.eraseOnRequest(removals, List.of());
     personalData.fences().requireNoneIncoming();
     return removals.size();
