@@ -12,6 +12,7 @@ import io.seatkeeper.server.payment.PaymentOrderAccess.KeyedStep;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.method.PaymentMethod;
 import io.seatkeeper.server.payment.method.RefundProgress;
+import io.seatkeeper.server.payment.pacing.CheckSlots;
 import io.seatkeeper.server.payment.pacing.PaymentSlots;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -41,9 +42,7 @@ public final class PaymentProcessor implements AutoCloseable {
 
   private static final int MAX_ATTEMPTS = 5;
   private static final long PAUSE_MILLIS = 200;
-  private static final int MIN_CHECKS = 4;
   private static final int UNLIMITED_READS_PER_SECOND = 32;
-  private static final int CHECK_SECONDS = 2;
   private static final int MAX_REFRESHED = 10_000;
   private static final long REFRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -59,6 +58,7 @@ public final class PaymentProcessor implements AutoCloseable {
   private final PaymentStepRunner steps;
   private final Refunds refunds;
   private final RefundCheck refundCheck;
+  private final CheckSlots checkSlots;
   private final PaymentScheduler scheduler;
   private final PendingPaymentChecks pendingChecks;
   private final InFlightPayments payments;
@@ -93,21 +93,18 @@ public final class PaymentProcessor implements AutoCloseable {
     this.steps = new PaymentStepRunner(orders, calls, this::submitWithRetry);
     this.refunds = new Refunds(orders, settings, calls, this::submitWithRetry, time);
     this.refundCheck = new RefundCheck(orders, settings);
-    this.scheduler = new PaymentScheduler(orders, providers, settings.mostUnderWay(), clock);
+    this.checkSlots =
+        new CheckSlots(() -> providers.ownReadsPerSecond().orElse(UNLIMITED_READS_PER_SECOND));
+    this.scheduler =
+        new PaymentScheduler(orders, providers, settings.mostUnderWay(), checkSlots, clock);
     this.payments = new InFlightPayments(scheduler);
-    this.pendingChecks = new PendingPaymentChecks(this::tryReconcile, newCheckSlots());
+    this.pendingChecks = new PendingPaymentChecks(this::tryReconcile, checkSlots.awaited());
     listening.addAll(providers.listen(each -> each.listen(this::reconcileLater)));
   }
 
-  /**
-   * Returns a limit for payments that are checked in the background at once. More than this node's
-   * share of the reads would only queue, time out, and hold back new payments.
-   */
-  PaymentSlots newCheckSlots() {
-    return new PaymentSlots(
-        MIN_CHECKS,
-        CHECK_SECONDS,
-        () -> providers.ownReadsPerSecond().orElse(UNLIMITED_READS_PER_SECOND));
+  /** The limit for payments that are checked as a routine at once. */
+  PaymentSlots routineCheckSlots() {
+    return checkSlots.routine();
   }
 
   /** The number of payments that callers are currently waiting for. */

@@ -55,7 +55,7 @@ public final class PaymentReconciler implements AutoCloseable {
       ShardRouter shards, PaymentProcessor payments, Duration settleAfter, TimeSource time) {
     this.time = time;
     this.payments = payments;
-    this.slots = payments.newCheckSlots();
+    this.slots = payments.routineCheckSlots();
     this.schedules =
         shards.attach(
             shard -> new ReconciliationSchedule(shard, settleAfter, time),

@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.server.payment.PaymentOrderAccess.OrderContext;
 import io.seatkeeper.server.payment.PaymentQueue.Entry;
+import io.seatkeeper.server.payment.pacing.CheckSlots;
 import io.seatkeeper.server.payment.pacing.PaymentSlots;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -39,6 +40,7 @@ final class PaymentScheduler implements AutoCloseable {
 
   private final PaymentOrderAccess orders;
   private final Providers providers;
+  private final CheckSlots checks;
   private final PaymentClock clock;
   private final PaymentSlots slots;
   private final Map<Mode, PaymentQueue> queues = new ConcurrentHashMap<>();
@@ -46,7 +48,12 @@ final class PaymentScheduler implements AutoCloseable {
   private volatile boolean closed;
 
   PaymentScheduler(
-      PaymentOrderAccess orders, Providers providers, int maxInFlight, PaymentClock clock) {
+      PaymentOrderAccess orders,
+      Providers providers,
+      int maxInFlight,
+      CheckSlots checks,
+      PaymentClock clock) {
+    this.checks = checks;
     this.orders = orders;
     this.providers = providers;
     this.clock = clock;
@@ -55,7 +62,7 @@ final class PaymentScheduler implements AutoCloseable {
 
   private long paceNanos(Mode mode) {
     PaymentProvider provider = providers.of(mode);
-    return provider == null ? 0 : provider.pace().toNanos();
+    return provider == null ? 0 : (long) (provider.pace().toNanos() * checks.slowdown());
   }
 
   /** Whether any provider paces payments. The owner may choose such a provider at any time. */

@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAccumulator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ final class RushBuyers {
   private final Map<String, Long> totals = new ConcurrentHashMap<>();
   private final AtomicInteger begun = new AtomicInteger();
   private final AtomicInteger paid = new AtomicInteger();
+  private final AtomicInteger redirected = new AtomicInteger();
+  private final LongAccumulator longestNanos = new LongAccumulator(Math::max, 0);
   private final AtomicReference<@Nullable OnSaleException> failure = new AtomicReference<>();
   private final List<EventSetup> connections = new ArrayList<>();
   private final BlockingQueue<EventSetup> readers = new LinkedBlockingQueue<>();
@@ -128,7 +131,11 @@ final class RushBuyers {
       JsonObject answer = node.create(path + "/payment", payment);
       String approval = answer.getString("approval");
       if (approval != null) {
-        spawn(waiters, () -> payAtBank(path, approval));
+        if (abandonsNext()) {
+          totals.remove(order.getString("order"));
+        } else {
+          spawn(waiters, () -> payAtBank(path, approval));
+        }
         return;
       }
       if (isOver(answer)) {
@@ -170,9 +177,21 @@ final class RushBuyers {
       throws OnSaleException, InterruptedException {
     Thread.sleep(options.atBank());
     stripe.approve(approval, true);
+    long approvedNanos = System.nanoTime();
     for (int polls = 0; mayAsk(polls) && !isOver(read(order)); polls++) {
       Thread.sleep(POLL);
     }
+    longestNanos.accumulate(System.nanoTime() - approvedNanos);
+  }
+
+  /** Spreads those who abandon their payment evenly among the others. */
+  private boolean abandonsNext() {
+    return redirected.incrementAndGet() * options.abandonPercent() % 100 < options.abandonPercent();
+  }
+
+  /** The longest time from a payment at the bank until its order showed it. */
+  Duration longestConfirmation() {
+    return Duration.ofNanos(longestNanos.get());
   }
 
   private JsonObject read(String order) throws OnSaleException, InterruptedException {

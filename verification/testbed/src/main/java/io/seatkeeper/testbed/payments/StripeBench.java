@@ -48,6 +48,7 @@ final class StripeBench {
   record Nodes(List<URI> urls, String secretKey, List<Long> processes) {}
 
   /**
+   * @param abandonPercent the redirected buyers who never pay
    * @param entrances the number of nodes that get buyers' requests; all get webhooks
    */
   record Options(
@@ -55,6 +56,7 @@ final class StripeBench {
       Duration latency,
       int entrances,
       Duration atBank,
+      int abandonPercent,
       Duration warmUp,
       Duration measured) {}
 
@@ -132,6 +134,7 @@ final class StripeBench {
         method,
         options.limit,
         perSecond,
+        buyers.longestConfirmation(),
         (double) (countReads() - readsBefore) / Math.max(1, totals.size()),
         stripe.rateLimitedCount() - rejectedBefore,
         cpuMillis,

@@ -76,6 +76,16 @@ public final class StripeBenchCommand implements Callable<Integer> {
   private int bankSeconds;
 
   @Option(
+      names = "--abandon",
+      paramLabel = "PERCENT",
+      defaultValue = "0",
+      description = "Redirected buyers who never return from the bank (default: ${DEFAULT-VALUE}).")
+  private int abandonPercent;
+
+  @Option(names = "--no-webhook", description = "Stripe sends no webhooks.")
+  private boolean withoutWebhook;
+
+  @Option(
       names = "--warm",
       paramLabel = "SECONDS",
       defaultValue = "90",
@@ -95,6 +105,7 @@ public final class StripeBenchCommand implements Callable<Integer> {
     NumberBounds.check("--nodes", nodes, 1, 9);
     NumberBounds.check("--entrances", entrances, 0, nodes);
     NumberBounds.check("--bank", bankSeconds, 0, 600);
+    NumberBounds.check("--abandon", abandonPercent, 0, 99);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
     NumberBounds.check("--seconds", seconds, 1, 3_600);
     return NodeLauncher.runCommand("seatkeeper-stripe-", this::measure);
@@ -121,9 +132,13 @@ public final class StripeBenchCommand implements Callable<Integer> {
                 Duration.ofMillis(latencyMillis),
                 entrances == 0 ? nodes : entrances,
                 Duration.ofSeconds(bankSeconds),
+                abandonPercent,
                 Duration.ofSeconds(warmSeconds),
                 Duration.ofSeconds(seconds)));
     bench.connect();
+    if (withoutWebhook) {
+      stripe.setDeliveryMode(FakeStripeServer.Delivery.NEVER);
+    }
     System.out.println(StripeBenchResult.HEADING);
     boolean met = true;
     for (StripeBench.Method method : methods.stream().distinct().toList()) {

@@ -2,6 +2,7 @@ package io.seatkeeper.server.payment.pacing;
 
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 
 /**
@@ -13,6 +14,7 @@ public final class PaymentSlots {
   private final int seconds;
   private final IntSupplier paymentsPerSecond;
   private final Permits permits = new Permits();
+  private final AtomicInteger waiting = new AtomicInteger();
   private volatile int capacity;
 
   /** Exposes the method with which a semaphore shrinks. */
@@ -44,7 +46,17 @@ public final class PaymentSlots {
 
   public void acquire() throws InterruptedException {
     resize();
-    permits.acquire();
+    waiting.incrementAndGet();
+    try {
+      permits.acquire();
+    } finally {
+      waiting.decrementAndGet();
+    }
+  }
+
+  /** The threads in {@link #acquire}. The semaphore would walk its queue to count them. */
+  int waiting() {
+    return waiting.get();
   }
 
   public boolean tryAcquire() {
