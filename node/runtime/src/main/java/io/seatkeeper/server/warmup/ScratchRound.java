@@ -17,11 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts a scratch cluster, lets a crowd buy from it, and removes it. */
 public final class ScratchRound implements Round {
+  private static final int CROWD = 64;
+
+  /** More than a new node admits, so that the code that queues and rejects buyers runs too. */
+  private static final int SURGE = 3 * CROWD;
+
   /**
    * The numbers of concurrent buyers in turn. Crowds fill the batches, and the lulls leave a
    * processor to the compiler, which is the bottleneck.
    */
-  private static final List<Integer> WAVES = List.of(64, 1, 2, 64, 1, 8);
+  private static final List<Integer> WAVES = List.of(SURGE, 1, 2, CROWD, 1, 8);
 
   private static final Duration WAVE = Duration.ofMillis(500);
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
@@ -110,7 +115,7 @@ public final class ScratchRound implements Round {
   private void sell(ScratchCluster cluster) throws IOException, InterruptedException {
     List<Thread> threads = new ArrayList<>();
     try {
-      ScratchClient organiser = newClient(cluster);
+      ScratchClient organiser = newClient(cluster, 0);
       ScratchEvents.create(organiser, visits, time.instant());
       String url = cluster.webhookUrl();
       if (url != null) {
@@ -118,9 +123,10 @@ public final class ScratchRound implements Round {
       }
       threads.add(newThread("warm-up-watcher").start(() -> watch(organiser)));
       // Not virtual threads, which would queue with the real node's requests.
-      for (int rank = 0; rank < WAVES.getFirst(); rank++) {
+      for (int rank = 0; rank < SURGE; rank++) {
         int own = rank;
-        ScratchClient client = newClient(cluster);
+        // Each node has its own limit, so the rest of a surge comes to one of them.
+        ScratchClient client = newClient(cluster, rank < CROWD ? rank + 1 : 0);
         threads.add(newThread("warm-up-buyer").start(() -> buy(client, own)));
       }
       runWaves();
@@ -131,8 +137,8 @@ public final class ScratchRound implements Round {
     }
   }
 
-  private ScratchClient newClient(ScratchCluster cluster) {
-    clients.add(new ScratchClient(cluster, clients.size(), time));
+  private ScratchClient newClient(ScratchCluster cluster, int entrance) {
+    clients.add(new ScratchClient(cluster, entrance, time));
     return clients.getLast();
   }
 
