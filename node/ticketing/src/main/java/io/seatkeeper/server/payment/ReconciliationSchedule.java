@@ -51,6 +51,9 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private final Map<Ref, DueCheck> current = new ConcurrentHashMap<>();
   private final Map<Urgency, PriorityBlockingQueue<DueCheck>> queues = new EnumMap<>(Urgency.class);
 
+  /** Open orders' last checks before their deadlines, which overtake their other checks. */
+  private final PriorityBlockingQueue<DueCheck> finalChecks = new PriorityBlockingQueue<>();
+
   /** Paid or refunded since the last refresh. A change does not show whether it has an attempt. */
   private final Queue<Ref> completed = new ConcurrentLinkedQueue<>();
 
@@ -149,6 +152,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   void clear() {
     completed.clear();
     queues.values().forEach(PriorityBlockingQueue::clear);
+    finalChecks.clear();
     // Last: what a change puts here meanwhile must not seem to be in a queue.
     current.clear();
   }
@@ -159,7 +163,11 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   /** Removes and returns the most overdue check; null if none is due. */
   @Nullable DueCheck pollDue(Urgency urgency) {
-    PriorityBlockingQueue<DueCheck> queue = Objects.requireNonNull(queues.get(urgency));
+    DueCheck last = urgency == Urgency.OPEN ? pollDue(finalChecks) : null;
+    return last == null ? pollDue(Objects.requireNonNull(queues.get(urgency))) : last;
+  }
+
+  private @Nullable DueCheck pollDue(PriorityBlockingQueue<DueCheck> queue) {
     long now = time.nanos();
     DueCheck first = queue.poll();
     while (first != null && first.nanos - now <= 0) {
@@ -215,17 +223,23 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   private void scheduleNext(DueCheck last, int checks, int failures) {
     long wait = waitNanos(last.state, checks, failures);
-    if (last.state == OrderState.OPEN) {
-      wait = Math.min(wait, nanosUntilFinalCheck(last));
-    }
+    long untilFinal = last.state == OrderState.OPEN ? nanosUntilFinalCheck(last) : Long.MAX_VALUE;
+    // While checks fall behind, another one before the final check might not run in time.
+    boolean isFinal = untilFinal <= wait + 2 * (time.nanos() - last.nanos);
     if (wait < 0) {
       current.remove(last.ref(), last);
       return;
     }
     DueCheck next =
-        new DueCheck(last.event, last.reference, last.state, checks, failures, time.nanos() + wait);
+        new DueCheck(
+            last.event,
+            last.reference,
+            last.state,
+            checks,
+            failures,
+            time.nanos() + (isFinal ? untilFinal : wait));
     if (current.replace(last.ref(), last, next)) {
-      enqueue(next);
+      (isFinal ? finalChecks : queueOf(next)).add(next);
     }
   }
 
@@ -261,11 +275,11 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         new DueCheck(
             ref.event, ref.reference, state, checks, 0, time.nanos() + waitNanos(state, checks, 0));
     current.put(ref, due);
-    enqueue(due);
+    queueOf(due).add(due);
   }
 
-  private void enqueue(DueCheck due) {
-    Objects.requireNonNull(queues.get(Urgency.of(due.state))).add(due);
+  private PriorityBlockingQueue<DueCheck> queueOf(DueCheck due) {
+    return Objects.requireNonNull(queues.get(Urgency.of(due.state)));
   }
 
   private long waitNanos(OrderState state, int checks, int failures) {

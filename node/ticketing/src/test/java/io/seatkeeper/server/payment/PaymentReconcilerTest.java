@@ -217,6 +217,28 @@ class PaymentReconcilerTest {
     assertCheckedWithin35Seconds();
   }
 
+  @Test
+  void shouldCheckAnAttemptBeforeItExpiresWhileOtherChecksAreOverdue() {
+    OrderName order = house.openFor(200_000, 1, house.firstEvent());
+    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    AdjustableTime time = new AdjustableTime();
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    schedule.refresh();
+    time.advance(Duration.ofSeconds(1));
+    house.openFor(600_000, 2, house.firstEvent());
+    time.advance(Duration.ofSeconds(99));
+    house.pass(100_000);
+    schedule.reschedule(
+        Objects.requireNonNull(schedule.pollDue(Urgency.OPEN)),
+        PaymentProcessor.ReconcileResult.RECONCILED);
+
+    time.advance(Duration.ofSeconds(95));
+
+    assertThat(schedule.orderNameOf(Objects.requireNonNull(schedule.pollDue(Urgency.OPEN))))
+        .isEqualTo(order);
+  }
+
   /** The backoff alone would put the second check at 45 seconds. */
   private void assertCheckedWithin35Seconds() {
     AdjustableTime time = new AdjustableTime();
