@@ -30,7 +30,7 @@ public final class ScratchRound implements Round {
 
   private static final Duration WAVE = Duration.ofMillis(500);
   private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-  private static final int MAX_ERRORS = 200;
+  private static final int MAX_ERRORS = 3 * SURGE;
   private static final int SCRAPE_EVERY = 4;
 
   private final TimeSource time;
@@ -123,7 +123,7 @@ public final class ScratchRound implements Round {
       }
       threads.add(newThread("warm-up-watcher").start(() -> watch(organiser)));
       // Not virtual threads, which would queue with the real node's requests.
-      for (int rank = 0; rank < SURGE; rank++) {
+      for (int rank = 0; rank < buyerCount(); rank++) {
         int own = rank;
         // Each node has its own limit, so the rest of a surge comes to one of them.
         ScratchClient client = newClient(cluster, rank < CROWD ? rank + 1 : 0);
@@ -135,6 +135,11 @@ public final class ScratchRound implements Round {
       threads.forEach(Thread::interrupt);
       threads.forEach(Threads::join);
     }
+  }
+
+  /** Some paths need a buyer's second visit, so a short round has fewer buyers. */
+  private int buyerCount() {
+    return Math.clamp(visits / 3, CROWD, SURGE);
   }
 
   private ScratchClient newClient(ScratchCluster cluster, int entrance) {

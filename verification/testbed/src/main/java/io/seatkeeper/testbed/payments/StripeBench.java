@@ -133,6 +133,7 @@ final class StripeBench {
     return new StripeBenchResult(
         method,
         options.limit,
+        method == Method.CARD ? 1 : 1 - options.abandonPercent / 100.0,
         perSecond,
         buyers.longestConfirmation(),
         (double) (countReads() - readsBefore) / Math.max(1, totals.size()),

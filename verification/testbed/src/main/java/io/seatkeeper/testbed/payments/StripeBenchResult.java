@@ -6,6 +6,7 @@ import java.util.Locale;
 /**
  * The figures of one payment method.
  *
+ * @param payingShare of the buyers, who do not abandon their payment
  * @param longestConfirmation the longest time from a payment at the bank until its order showed it
  * @param readsEach reads of a payment at Stripe, per paid order of the whole run
  * @param rejected calls that Stripe rejected as too many, in the whole run
@@ -15,6 +16,7 @@ import java.util.Locale;
 record StripeBenchResult(
     StripeBench.Method method,
     int limit,
+    double payingShare,
     double paidPerSecond,
     Duration longestConfirmation,
     double readsEach,
@@ -28,7 +30,7 @@ record StripeBenchResult(
   private static final double TARGET = 0.9;
 
   boolean meetsTarget() {
-    return wrong == 0 && paidPerSecond >= TARGET * limit;
+    return wrong == 0 && paidPerSecond >= TARGET * payingShare * limit;
   }
 
   String row() {
