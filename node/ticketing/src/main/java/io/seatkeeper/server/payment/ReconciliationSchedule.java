@@ -51,8 +51,8 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private final Map<Ref, DueCheck> current = new ConcurrentHashMap<>();
   private final Map<Urgency, PriorityBlockingQueue<DueCheck>> queues = new EnumMap<>(Urgency.class);
 
-  /** Open orders' last checks before their deadlines, which overtake their other checks. */
-  private final PriorityBlockingQueue<DueCheck> finalChecks = new PriorityBlockingQueue<>();
+  /** The deadline for which an order has a final check queued, beside its current check. */
+  private final Map<Ref, Long> finalChecks = new ConcurrentHashMap<>();
 
   /** Paid or refunded since the last refresh. A change does not show whether it has an attempt. */
   private final Queue<Ref> completed = new ConcurrentLinkedQueue<>();
@@ -70,6 +70,8 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   enum Urgency {
     /** Its seats are booked, and not paid for yet. */
     CONFIRMED,
+    /** Its buyer may have paid at the bank, and loses the seats in a few seconds. */
+    EXPIRING,
     /** Its buyer has seats to lose. */
     OPEN,
     /** Money may have come too late for it. */
@@ -163,15 +165,17 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   /** Removes and returns the most overdue check; null if none is due. */
   @Nullable DueCheck pollDue(Urgency urgency) {
-    DueCheck last = urgency == Urgency.OPEN ? pollDue(finalChecks) : null;
-    return last == null ? pollDue(Objects.requireNonNull(queues.get(urgency))) : last;
-  }
-
-  private @Nullable DueCheck pollDue(PriorityBlockingQueue<DueCheck> queue) {
+    PriorityBlockingQueue<DueCheck> queue = Objects.requireNonNull(queues.get(urgency));
     long now = time.nanos();
     DueCheck first = queue.poll();
     while (first != null && first.nanos - now <= 0) {
-      if (first.equals(current.get(first.ref()))) {
+      DueCheck known = current.get(first.ref());
+      if (urgency == Urgency.EXPIRING) {
+        finalChecks.remove(first.ref());
+        if (known != null && known.state == OrderState.OPEN) {
+          return first;
+        }
+      } else if (first.equals(known)) {
         return first;
       }
       first = queue.poll();
@@ -223,38 +227,47 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   private void scheduleNext(DueCheck last, int checks, int failures) {
     long wait = waitNanos(last.state, checks, failures);
-    long untilFinal = last.state == OrderState.OPEN ? nanosUntilFinalCheck(last) : Long.MAX_VALUE;
-    // While checks fall behind, another one before the final check might not run in time.
-    boolean isFinal = untilFinal <= wait + 2 * (time.nanos() - last.nanos);
+    if (last.state == OrderState.OPEN) {
+      scheduleFinalCheck(last);
+    }
     if (wait < 0) {
       current.remove(last.ref(), last);
       return;
     }
     DueCheck next =
-        new DueCheck(
-            last.event,
-            last.reference,
-            last.state,
-            checks,
-            failures,
-            time.nanos() + (isFinal ? untilFinal : wait));
+        new DueCheck(last.event, last.reference, last.state, checks, failures, time.nanos() + wait);
     if (current.replace(last.ref(), last, next)) {
-      (isFinal ? finalChecks : queueOf(next)).add(next);
+      enqueue(next);
     }
   }
 
-  /** A buyer who pays in the last minute, and does not return, must not lose the seats. */
-  private long nanosUntilFinalCheck(DueCheck open) {
-    long leftMillis;
+  private void scheduleFinalCheck(DueCheck made) {
     try {
-      OrderView order = shard.read(view -> view.order(open.event, open.reference));
-      leftMillis =
-          order != null && wasSentToApprove(order) ? order.payByLogMillis() - shard.logMillis() : 0;
+      OrderView order = shard.read(view -> view.order(made.event, made.reference));
+      if (order != null) {
+        scheduleFinalCheck(made.ref(), order, waitNanos);
+      }
     } catch (ShardException _) {
-      return Long.MAX_VALUE;
+      // The order's next check tries again.
     }
-    long nanos = TimeUnit.MILLISECONDS.toNanos(leftMillis) - waitNanos;
-    return nanos < waitNanos ? Long.MAX_VALUE : nanos;
+  }
+
+  /**
+   * A buyer who pays in the last minute, and does not return, must not lose the seats. This check
+   * is separate, because the others fall behind in a rush.
+   *
+   * @param leastNanos a check that would be due sooner is left out
+   */
+  private void scheduleFinalCheck(Ref ref, OrderView order, long leastNanos) {
+    if (order.state() != OrderState.OPEN || !wasSentToApprove(order)) {
+      return;
+    }
+    Long deadline = order.payByLogMillis();
+    long nanos = TimeUnit.MILLISECONDS.toNanos(deadline - shard.logMillis()) - waitNanos;
+    if (nanos >= leastNanos && !deadline.equals(finalChecks.put(ref, deadline))) {
+      Objects.requireNonNull(queues.get(Urgency.EXPIRING))
+          .add(new DueCheck(ref.event, ref.reference, OrderState.OPEN, 0, 0, time.nanos() + nanos));
+    }
   }
 
   /** A card's approval leaves no attempt, but extends an order that is about to expire. */
@@ -275,11 +288,11 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
         new DueCheck(
             ref.event, ref.reference, state, checks, 0, time.nanos() + waitNanos(state, checks, 0));
     current.put(ref, due);
-    queueOf(due).add(due);
+    enqueue(due);
   }
 
-  private PriorityBlockingQueue<DueCheck> queueOf(DueCheck due) {
-    return Objects.requireNonNull(queues.get(Urgency.of(due.state)));
+  private void enqueue(DueCheck due) {
+    Objects.requireNonNull(queues.get(Urgency.of(due.state))).add(due);
   }
 
   private long waitNanos(OrderState state, int checks, int failures) {
@@ -313,6 +326,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
       for (OrderView order : shard.read(view -> unsettledOrders(view, event))) {
         scheduleIfAbsent(
             new Ref(event, order.reference()), order.state(), estimatePriorChecks(order));
+        scheduleFinalCheck(new Ref(event, order.reference()), order, Long.MIN_VALUE);
       }
     }
   }

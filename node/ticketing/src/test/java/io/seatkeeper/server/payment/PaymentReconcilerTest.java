@@ -218,25 +218,40 @@ class PaymentReconcilerTest {
   }
 
   @Test
-  void shouldCheckAnAttemptBeforeItExpiresWhileOtherChecksAreOverdue() {
-    OrderName order = house.openFor(200_000, 1, house.firstEvent());
+  void shouldMakeOneFinalCheckAfterALeaderChangeWhileOthersAreOverdue() {
+    OrderName order = house.openFor(40_000, 1, house.firstEvent());
     house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    house.openFor(40_000, 2, house.firstEvent());
     AdjustableTime time = new AdjustableTime();
     ReconciliationSchedule schedule =
         new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
     schedule.refresh();
-    time.advance(Duration.ofSeconds(1));
-    house.openFor(600_000, 2, house.firstEvent());
-    time.advance(Duration.ofSeconds(99));
-    house.pass(100_000);
+    assertThat(schedule.pollDue(Urgency.EXPIRING)).isNull();
+
+    time.advance(Duration.ofSeconds(35));
+
+    assertThat(schedule.orderNameOf(Objects.requireNonNull(schedule.pollDue(Urgency.EXPIRING))))
+        .isEqualTo(order);
+    assertThat(schedule.pollDue(Urgency.EXPIRING)).isNull();
+  }
+
+  @Test
+  void shouldMakeAFinalCheckOfAnAttemptThatBeganUnderThisLeader() {
+    AdjustableTime time = new AdjustableTime();
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    schedule.refresh();
+    OrderName order = house.openFor(200_000, 1, house.firstEvent());
+    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    time.advance(Duration.ofSeconds(15));
+    house.pass(15_000);
     schedule.reschedule(
         Objects.requireNonNull(schedule.pollDue(Urgency.OPEN)),
         PaymentProcessor.ReconcileResult.RECONCILED);
 
-    time.advance(Duration.ofSeconds(95));
+    time.advance(Duration.ofSeconds(180));
 
-    assertThat(schedule.orderNameOf(Objects.requireNonNull(schedule.pollDue(Urgency.OPEN))))
-        .isEqualTo(order);
+    assertThat(schedule.pollDue(Urgency.EXPIRING)).isNotNull();
   }
 
   /** The backoff alone would put the second check at 45 seconds. */
@@ -253,7 +268,8 @@ class PaymentReconcilerTest {
 
     time.advance(Duration.ofSeconds(20));
 
-    assertThat(schedule.pollDue(Urgency.OPEN)).isNotNull();
+    assertThat(schedule.pollDue(Urgency.EXPIRING)).isNotNull();
+    assertThat(schedule.pollDue(Urgency.EXPIRING)).isNull();
   }
 
   private boolean isAskedAbout(OrderName order) {
