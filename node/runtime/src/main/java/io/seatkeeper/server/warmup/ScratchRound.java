@@ -217,7 +217,7 @@ public final class ScratchRound implements Round {
   private synchronized void recordError(IOException error) {
     if (!stopped) {
       errors.add(error.toString());
-      if (errors.size() == MAX_ERRORS) {
+      if (errors.size() == Math.min(MAX_ERRORS, visits)) {
         fail(errors.getFirst());
       }
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
-      "0:each method reached 90%% of the limit, and every order was charged exactly once",
+      "0:each method began payments at 90%% of the limit, and every order was charged exactly once",
       "1:a target was missed",
       "2:invalid usage, or a request was rejected"
     })
