@@ -249,7 +249,7 @@ class PaymentReconcilerTest {
         Objects.requireNonNull(schedule.pollDue(Urgency.OPEN)),
         PaymentProcessor.ReconcileResult.RECONCILED);
 
-    time.advance(Duration.ofSeconds(180));
+    time.advance(Duration.ofMinutes(3));
 
     assertThat(schedule.pollDue(Urgency.EXPIRING)).isNotNull();
   }
