@@ -45,6 +45,7 @@ class HaproxyLeaderTest {
   private static final String SLOW = "/v1/events/other/orders/A1/payment";
   private static final String PAYMENT = "/v1/events/gala/orders/A1/payment";
   private static final String BUYER = "/v1/events/gala/orders/A1/buyer";
+  private static final String REJECTED = "/v1/events/gala/purchases";
   private static final int BUSY_REQUESTS = 48;
   private static final int IN_A_ROW = 12;
   private static final int NODE_CONNECTIONS = 4;
@@ -62,6 +63,7 @@ class HaproxyLeaderTest {
   private List<URI> urls;
   private volatile String leader = "n2";
   private volatile boolean refuses;
+  private volatile boolean followersRefuse;
   private final CompletableFuture<Void> paid = new CompletableFuture<>();
 
   @BeforeEach
@@ -113,6 +115,64 @@ class HaproxyLeaderTest {
     refuses = true;
 
     assertThat(afterEachChange("POST", HOLDS)).containsAnyOf("n1", "n3");
+  }
+
+  @Test
+  void shouldKeepOrdersWithALeaderThatRejectsAFew() {
+    Until.holds(
+        "orders go to the leader",
+        PATIENCE,
+        () ->
+            IntStream.range(0, IN_A_ROW)
+                .allMatch(
+                    _ -> ask("PUT", BUYER).equals("n2") && ask("POST", REJECTED).equals("n2")));
+  }
+
+  @Test
+  void shouldSpreadOrdersWhileTheLeaderRejectsMany() {
+    Until.holds(
+        "an order goes to a follower although the leader has just answered",
+        PATIENCE,
+        () -> {
+          IntStream.range(0, 5 * IN_A_ROW)
+              .mapToObj(_ -> send("POST", REJECTED))
+              .toList()
+              .forEach(CompletableFuture::join);
+          return IntStream.range(0, IN_A_ROW)
+                  .mapToObj(_ -> ask("PUT", BUYER))
+                  .dropWhile(node -> !node.equals("n2"))
+                  .distinct()
+                  .count()
+              > 1;
+        });
+  }
+
+  @Test
+  void shouldSpreadHoldsFromALeaderThatAnswersAndRejects() {
+    Until.holds(
+        "holds go to the others between orders that go to the leader",
+        PATIENCE,
+        () -> {
+          ask("POST", REJECTED);
+          return ask("PUT", BUYER).equals("n2")
+              && IntStream.range(0, IN_A_ROW).anyMatch(_ -> isSpreadBetweenOrders());
+        });
+  }
+
+  private boolean isSpreadBetweenOrders() {
+    return !ask("POST", HOLDS).equals("n2")
+        && IntStream.range(0, IN_A_ROW).allMatch(_ -> ask("PUT", BUYER).equals("n2"));
+  }
+
+  @Test
+  void shouldReturnToTheLeaderWhileFollowersReject() {
+    followersRefuse = true;
+    refuses = true;
+    Until.holds("changes are spread", PATIENCE, () -> !ask("POST", HOLDS).equals("n2"));
+
+    refuses = false;
+
+    awaitChangesAt("n2");
   }
 
   @Test
@@ -203,6 +263,11 @@ class HaproxyLeaderTest {
   private void answer(String name, HttpServerRequest request) {
     if (name.equals(leader) && List.of(HOLDS, BUYER).contains(request.path())) {
       request.response().putHeader("seatkeeper-leader", "true").setStatusCode(refuses ? 503 : 200);
+    }
+    if (name.equals(leader)
+        ? request.path().equals(REJECTED)
+        : followersRefuse && request.path().equals(HOLDS)) {
+      request.response().setStatusCode(503);
     }
     if (name.equals(leader) && request.path().equals(PAYMENT)) {
       paymentsAtLeader.incrementAndGet();
