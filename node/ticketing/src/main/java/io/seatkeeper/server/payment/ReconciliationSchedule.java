@@ -7,7 +7,6 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.PriorityBlockingQueue;
@@ -51,11 +51,14 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   private final Map<Ref, DueCheck> current = new ConcurrentHashMap<>();
   private final Map<Urgency, PriorityBlockingQueue<DueCheck>> queues = new EnumMap<>(Urgency.class);
 
-  /** The deadline for which an order has a final check queued, beside its current check. */
-  private final Map<Ref, Long> finalChecks = new ConcurrentHashMap<>();
+  /** An open order's last check before its deadline, beside its current check. */
+  private final Map<Ref, DueCheck> finalChecks = new ConcurrentHashMap<>();
 
-  /** Paid or refunded since the last refresh. A change does not show whether it has an attempt. */
-  private final Queue<Ref> completed = new ConcurrentLinkedQueue<>();
+  /**
+   * Open, paid or refunded since the last refresh. A change does not show whether it has an
+   * attempt.
+   */
+  private final Queue<Ref> unread = new ConcurrentLinkedQueue<>();
 
   ReconciliationSchedule(Shard shard, Duration wait, TimeSource time) {
     this.time = time;
@@ -111,11 +114,14 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
   @Override
   void onOrderChanged(OrderChanged order) {
     Ref ref = new Ref(order.event(), order.order());
+    finalChecks.remove(ref);
     if (isComplete(order.state())) {
       current.remove(ref);
-      completed.add(ref);
     } else {
       scheduleCheck(ref, order.state(), 0);
+    }
+    if (isComplete(order.state()) || order.state() == OrderState.OPEN) {
+      unread.add(ref);
     }
   }
 
@@ -124,27 +130,34 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     try {
       super.refresh();
     } finally {
-      scheduleCompleted();
+      scheduleByAttempts();
     }
   }
 
-  private void scheduleCompleted() {
+  private void scheduleByAttempts() {
     // They stay in the queue until they are read, which may fail.
-    List<Ref> refs = List.copyOf(completed);
-    if (!refs.isEmpty()) {
-      shard
-          .read(view -> withOtherAttempt(view, refs))
-          .forEach((ref, state) -> scheduleIfAbsent(ref, state, 0));
-      refs.forEach(_ -> completed.remove());
+    List<Ref> refs = List.copyOf(unread);
+    if (refs.isEmpty()) {
+      return;
     }
+    shard
+        .read(view -> withApproval(view, Set.copyOf(refs)))
+        .forEach(
+            (ref, order) -> {
+              if (isComplete(order.state()) && hasOtherAttempt(order)) {
+                scheduleIfAbsent(ref, order.state(), 0);
+              }
+              scheduleFinalCheck(ref, order);
+            });
+    refs.forEach(_ -> unread.remove());
   }
 
-  private static Map<Ref, OrderState> withOtherAttempt(ShardView view, List<Ref> refs) {
-    Map<Ref, OrderState> found = new HashMap<>();
+  private static Map<Ref, OrderView> withApproval(ShardView view, Set<Ref> refs) {
+    Map<Ref, OrderView> found = new HashMap<>();
     for (Ref ref : refs) {
       OrderView order = view.order(ref.event, ref.reference);
-      if (order != null && hasOtherAttempt(order)) {
-        found.put(ref, order.state());
+      if (order != null && wasSentToApprove(order)) {
+        found.put(ref, order);
       }
     }
     return found;
@@ -152,7 +165,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   @Override
   void clear() {
-    completed.clear();
+    unread.clear();
     queues.values().forEach(PriorityBlockingQueue::clear);
     finalChecks.clear();
     // Last: what a change puts here meanwhile must not seem to be in a queue.
@@ -169,13 +182,9 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     long now = time.nanos();
     DueCheck first = queue.poll();
     while (first != null && first.nanos - now <= 0) {
-      DueCheck known = current.get(first.ref());
-      if (urgency == Urgency.EXPIRING) {
-        finalChecks.remove(first.ref());
-        if (known != null && known.state == OrderState.OPEN) {
-          return first;
-        }
-      } else if (first.equals(known)) {
+      if (urgency == Urgency.EXPIRING
+          ? finalChecks.remove(first.ref(), first)
+          : first.equals(current.get(first.ref()))) {
         return first;
       }
       first = queue.poll();
@@ -227,9 +236,6 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
 
   private void scheduleNext(DueCheck last, int checks, int failures) {
     long wait = waitNanos(last.state, checks, failures);
-    if (last.state == OrderState.OPEN) {
-      scheduleFinalCheck(last);
-    }
     if (wait < 0) {
       current.remove(last.ref(), last);
       return;
@@ -241,32 +247,23 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
     }
   }
 
-  private void scheduleFinalCheck(DueCheck made) {
-    try {
-      OrderView order = shard.read(view -> view.order(made.event, made.reference));
-      if (order != null) {
-        scheduleFinalCheck(made.ref(), order, waitNanos);
-      }
-    } catch (ShardException _) {
-      // The order's next check tries again.
-    }
-  }
-
   /**
    * A buyer who pays in the last minute, and does not return, must not lose the seats. This check
    * is separate, because the others fall behind in a rush.
-   *
-   * @param leastNanos a check that would be due sooner is left out
    */
-  private void scheduleFinalCheck(Ref ref, OrderView order, long leastNanos) {
-    if (order.state() != OrderState.OPEN || !wasSentToApprove(order)) {
-      return;
-    }
-    Long deadline = order.payByLogMillis();
-    long nanos = TimeUnit.MILLISECONDS.toNanos(deadline - shard.logMillis()) - waitNanos;
-    if (nanos >= leastNanos && !deadline.equals(finalChecks.put(ref, deadline))) {
-      Objects.requireNonNull(queues.get(Urgency.EXPIRING))
-          .add(new DueCheck(ref.event, ref.reference, OrderState.OPEN, 0, 0, time.nanos() + nanos));
+  private void scheduleFinalCheck(Ref ref, OrderView order) {
+    if (order.state() == OrderState.OPEN && wasSentToApprove(order)) {
+      long leftNanos = TimeUnit.MILLISECONDS.toNanos(order.payByLogMillis() - shard.logMillis());
+      DueCheck due =
+          new DueCheck(
+              ref.event,
+              ref.reference,
+              OrderState.OPEN,
+              0,
+              0,
+              time.nanos() + leftNanos - waitNanos);
+      finalChecks.put(ref, due);
+      Objects.requireNonNull(queues.get(Urgency.EXPIRING)).add(due);
     }
   }
 
@@ -326,7 +323,7 @@ final class ReconciliationSchedule extends LeaderOrderTracker {
       for (OrderView order : shard.read(view -> unsettledOrders(view, event))) {
         scheduleIfAbsent(
             new Ref(event, order.reference()), order.state(), estimatePriorChecks(order));
-        scheduleFinalCheck(new Ref(event, order.reference()), order, Long.MIN_VALUE);
+        scheduleFinalCheck(new Ref(event, order.reference()), order);
       }
     }
   }

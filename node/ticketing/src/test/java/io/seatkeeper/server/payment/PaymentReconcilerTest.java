@@ -243,14 +243,28 @@ class PaymentReconcilerTest {
     schedule.refresh();
     OrderName order = house.openFor(200_000, 1, house.firstEvent());
     house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
-    time.advance(Duration.ofSeconds(15));
-    house.pass(15_000);
-    schedule.reschedule(
-        Objects.requireNonNull(schedule.pollDue(Urgency.OPEN)),
-        PaymentProcessor.ReconcileResult.RECONCILED);
+    schedule.refresh();
 
-    time.advance(Duration.ofMinutes(3));
+    time.advance(Duration.ofSeconds(195));
 
+    assertThat(schedule.pollDue(Urgency.EXPIRING)).isNotNull();
+  }
+
+  @Test
+  void shouldMoveTheFinalCheckWhenAnOrderIsExtended() {
+    OrderName order = house.openFor(40_000, 1, house.firstEvent());
+    house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
+    AdjustableTime time = new AdjustableTime();
+    ReconciliationSchedule schedule =
+        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    schedule.refresh();
+    long payBy = house.order(order).payByLogMillis() + 50_000;
+    house.submit(order, (event, name) -> new ProlongOrder(event, name, payBy));
+    schedule.refresh();
+
+    time.advance(Duration.ofSeconds(40));
+    assertThat(schedule.pollDue(Urgency.EXPIRING)).isNull();
+    time.advance(Duration.ofSeconds(45));
     assertThat(schedule.pollDue(Urgency.EXPIRING)).isNotNull();
   }
 
