@@ -82,8 +82,8 @@ final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
                   step,
                   purchase);
           case TICKETS ->
-              ("GET " + order + "/tickets" + headers)
-                  + ("seatkeeper-order-key: " + purchase.orderKey + "\r\n")
+              // The last release, which --earlier compares, takes the key only in the query.
+              ("GET " + order + "/tickets?key=" + purchase.orderKey + headers)
                   + ("seatkeeper-token: " + purchase.causalToken + "\r\n\r\n");
           case WEBHOOK, MAIL -> throw new IllegalArgumentException("not a request: " + step);
         };
