@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
@@ -15,25 +14,27 @@ import org.apache.ratis.thirdparty.io.netty.channel.SimpleChannelInboundHandler;
 import org.apache.ratis.thirdparty.io.netty.handler.codec.ByteToMessageDecoder;
 
 /** The caller's end of a connection that carries frames. */
-final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implements PeerTransport {
+final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> {
   private static final long GREETING_SECONDS = 5;
 
   private final Channel channel;
   private final Listener listener;
+
+  /** Receives responses, on the connections' thread. */
+  interface Listener {
+    void onResponse(PeerFrame answer);
+
+    void onClosed(Throwable why);
+  }
 
   private FrameTransport(Channel channel, Listener listener) {
     this.channel = channel;
     this.listener = listener;
   }
 
-  /**
-   * Performs the protocol handshake on a new connection.
-   *
-   * @param older supplies the fallback transport for an older build
-   */
-  static CompletableFuture<PeerTransport> handshake(
-      Channel channel, Listener listener, Supplier<PeerTransport> older) {
-    CompletableFuture<PeerTransport> greeted = new CompletableFuture<>();
+  /** Performs the protocol handshake on a new connection. */
+  static CompletableFuture<FrameTransport> handshake(Channel channel, Listener listener) {
+    CompletableFuture<FrameTransport> greeted = new CompletableFuture<>();
     Future<?> late =
         channel
             .eventLoop()
@@ -41,24 +42,22 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
                 () -> greeted.completeExceptionally(new TimeoutException()),
                 GREETING_SECONDS,
                 TimeUnit.SECONDS);
-    channel.pipeline().addLast(new HandshakeDecoder(greeted, listener, older));
+    channel.pipeline().addLast(new HandshakeDecoder(greeted, listener));
     var _ = channel.writeAndFlush(ProtocolHandshake.clientGreeting());
     return greeted.whenComplete(
         (transport, _) -> {
           late.cancel(false);
-          if (!(transport instanceof FrameTransport)) {
+          if (transport == null) {
             var _ = channel.close();
           }
         });
   }
 
-  @Override
-  public void send(int id, PeerMethod method, byte[] request, long deadlineMillis) {
+  void send(int id, PeerMethod method, byte[] request) {
     new PeerFrame(id, method.number(), request).writeTo(channel);
   }
 
-  @Override
-  public void close() {
+  void close() {
     var _ = channel.close();
   }
 
@@ -82,17 +81,12 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
   }
 
   private static final class HandshakeDecoder extends ByteToMessageDecoder {
-    private final CompletableFuture<PeerTransport> greeted;
+    private final CompletableFuture<FrameTransport> greeted;
     private final Listener listener;
-    private final Supplier<PeerTransport> older;
 
-    HandshakeDecoder(
-        CompletableFuture<PeerTransport> greeted,
-        Listener listener,
-        Supplier<PeerTransport> older) {
+    HandshakeDecoder(CompletableFuture<FrameTransport> greeted, Listener listener) {
       this.greeted = greeted;
       this.listener = listener;
-      this.older = older;
     }
 
     @Override
@@ -108,7 +102,6 @@ final class FrameTransport extends SimpleChannelInboundHandler<PeerFrame> implem
           context.pipeline().addLast(new PeerFrame.Reader(), transport).remove(this);
           greeted.complete(transport);
         }
-        case GRPC -> greeted.complete(older.get());
         case OTHER ->
             greeted.completeExceptionally(
                 new ProtocolException("the port is not a Seatkeeper peer port"));

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The calls in flight on one connection, and the peer's liveness. Used on the connections' thread
  * only.
  */
-final class PeerConnection implements PeerTransport.Listener {
+final class PeerConnection implements FrameTransport.Listener {
   /** A peer that is silent for this long during a call is pinged. */
   private static final long SIGN_OF_LIFE_MILLIS = 4_000;
 
@@ -32,7 +32,7 @@ final class PeerConnection implements PeerTransport.Listener {
   private final LongConsumer silentSince;
   private final Map<Integer, PendingCall> waiting = new LinkedHashMap<>();
   private CompletableFuture<byte[]> signOfLife = CompletableFuture.completedFuture(new byte[0]);
-  private @Nullable PeerTransport peerTransport;
+  private @Nullable FrameTransport transport;
   private int nextId;
   private long receivedNanos;
   private long busySinceNanos;
@@ -72,14 +72,15 @@ final class PeerConnection implements PeerTransport.Listener {
                 });
   }
 
-  private void onConnected(PeerTransport made) {
+  private void onConnected(FrameTransport made) {
     if (ended) {
       made.close();
       return;
     }
-    peerTransport = made;
+    transport = made;
     receivedNanos = TimeSource.SYSTEM.nanos();
-    new LinkedHashMap<>(waiting).forEach((id, pending) -> transmit(made, id, pending.call()));
+    new LinkedHashMap<>(waiting)
+        .forEach((id, pending) -> made.send(id, pending.call().method(), pending.call().request()));
   }
 
   boolean acceptsCalls() {
@@ -102,13 +103,9 @@ final class PeerConnection implements PeerTransport.Listener {
       watched = true;
       var _ = schedule(CHECK_MILLIS, this::checkLiveness);
     }
-    if (peerTransport != null) {
-      transmit(peerTransport, id, call);
+    if (transport != null) {
+      transport.send(id, call.method(), call.request());
     }
-  }
-
-  private static void transmit(PeerTransport peerTransport, int id, Call call) {
-    peerTransport.send(id, call.method(), call.request(), call.deadlineMillis());
   }
 
   @Override
@@ -139,7 +136,7 @@ final class PeerConnection implements PeerTransport.Listener {
   }
 
   private boolean isSilentSince(long nanos) {
-    return peerTransport != null && receivedNanos - nanos < 0;
+    return transport != null && receivedNanos - nanos < 0;
   }
 
   /**
@@ -162,7 +159,7 @@ final class PeerConnection implements PeerTransport.Listener {
   /** The time for which calls have been pending without any response. */
   long silentMillis() {
     long now = TimeSource.SYSTEM.nanos();
-    long unheardNanos = peerTransport == null ? Long.MAX_VALUE : now - receivedNanos;
+    long unheardNanos = transport == null ? Long.MAX_VALUE : now - receivedNanos;
     return waiting.isEmpty()
         ? 0
         : TimeUnit.NANOSECONDS.toMillis(Math.min(now - busySinceNanos, unheardNanos));
@@ -191,8 +188,8 @@ final class PeerConnection implements PeerTransport.Listener {
       return;
     }
     ended = true;
-    if (peerTransport != null) {
-      peerTransport.close();
+    if (transport != null) {
+      transport.close();
     }
     List<PendingCall> left = List.copyOf(waiting.values());
     waiting.clear();
@@ -223,6 +220,6 @@ final class PeerConnection implements PeerTransport.Listener {
             ? " in time: it may be busy"
             : ": " + NodeHealth.rootMessage(why);
     return new PeerUnreachableException(
-        "The node at " + address + " does not respond" + words, why, peerTransport != null);
+        "The node at " + address + " does not respond" + words, why, transport != null);
   }
 }

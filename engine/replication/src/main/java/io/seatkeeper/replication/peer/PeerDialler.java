@@ -23,14 +23,14 @@ import org.jspecify.annotations.Nullable;
  * Opens connections: resolves the host, connects, performs the handshake and sends the greeting.
  */
 record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
-  static final int CONNECT_MILLIS = 1_000;
+  private static final int CONNECT_MILLIS = 1_000;
 
   /**
    * Connects to an address. To be called on the connections' thread.
    *
    * @return completes on that thread, also where the host is not found
    */
-  CompletableFuture<PeerTransport> dial(String address, PeerTransport.Listener listener) {
+  CompletableFuture<FrameTransport> dial(String address, FrameTransport.Listener listener) {
     return CompletableFuture.supplyAsync(() -> resolve(address), threads.blockingExecutor())
         .whenCompleteAsync((_, _) -> {}, threads.eventLoop())
         .thenCompose(this::connect)
@@ -73,8 +73,8 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
         : connected.exceptionallyCompose(_ -> connect(found.subList(1, found.size())));
   }
 
-  private CompletableFuture<PeerTransport> handshake(
-      Channel channel, String address, PeerTransport.Listener listener) {
+  private CompletableFuture<FrameTransport> handshake(
+      Channel channel, String address, FrameTransport.Listener listener) {
     if (tls != null) {
       SslHandler handshake =
           tls.newHandler(channel.alloc(), ClusterConfig.host(address), ClusterConfig.port(address));
@@ -83,7 +83,6 @@ record PeerDialler(PeerThreads threads, @Nullable SslContext tls) {
       handshake.engine().setSSLParameters(parameters);
       channel.pipeline().addLast(handshake);
     }
-    return FrameTransport.handshake(
-        channel, listener, () -> new GrpcTransport(address, tls, threads.eventLoop(), listener));
+    return FrameTransport.handshake(channel, listener);
   }
 }

@@ -41,7 +41,7 @@ public enum PeerMethod {
   LEAVE(16, Lane.OTHER),
   /** Returns the id of the cluster that this node's cluster replaced. */
   REPLACES(17, Lane.OTHER),
-  /** A ping. Builds that do not support it respond too, with an error. */
+  /** A ping. */
   ALIVE(18, Lane.SHORT),
   /** Returns the node's log position if it also finds the leader gone. */
   LEADER_GONE(19, Lane.SHORT),

@@ -34,7 +34,6 @@ public final class PeerPort implements AutoCloseable {
 
   private final PeerThreads threads = new PeerThreads("peer-port");
   private final PeerService service;
-  private final LegacyGrpcConnectionBridge older;
   private final Channel listening;
 
   /**
@@ -45,7 +44,6 @@ public final class PeerPort implements AutoCloseable {
   public PeerPort(InetSocketAddress address, @Nullable SslContext tls, PeerService service)
       throws IOException {
     this.service = service;
-    this.older = new LegacyGrpcConnectionBridge(service, threads.blockingExecutor());
     ChannelFuture bound =
         new ServerBootstrap()
             .group(threads.eventLoop())
@@ -78,7 +76,6 @@ public final class PeerPort implements AutoCloseable {
   @Override
   public void close() {
     threads.close();
-    older.close();
   }
 
   /** Logs only at debug level: rejected certificates are logged where they are checked. */
@@ -106,7 +103,6 @@ public final class PeerPort implements AutoCloseable {
           var _ = context.writeAndFlush(ProtocolHandshake.serverGreeting());
           context.pipeline().addLast(new PeerFrame.Reader(), new CallHandler()).remove(this);
         }
-        case GRPC -> context.pipeline().addLast(older.newRelay()).remove(this);
         case OTHER -> {
           if (service.httpPort() > 0) {
             context.pipeline().addLast(new HttpRelay(service.httpPort())).remove(this);

@@ -157,7 +157,7 @@ public final class PeerCertificates implements AutoCloseable {
   /**
    * Accepts nodes with a certificate of a CA in the newest CA file; servers only when the
    * certificate is also for the host they were reached at. The connection must ask for endpoint
-   * identification {@code HTTPS}, as gRPC's do.
+   * identification {@code HTTPS}.
    */
   public X509ExtendedTrustManager trustManager() {
     return trustManager;

@@ -15,15 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -31,24 +22,19 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * Calls on which a neighbour works for longer than a server lets itself be pinged by default. All
- * are under way at one time: each takes as long.
- */
+/** Calls that take longer than a peer may be silent. Both run at once, because each is slow. */
 @Timeout(180)
 @Order(1)
 @Tag("integration")
 final class LongCallTest {
-  /** Three pings at ten seconds end a connection to a server that allows none. */
+  /** More than twice as long as a peer may be silent. */
   private static final long WORK_MILLIS = 35_000;
 
   private static final long DEADLINE_MILLIS = 70_000;
   private static final byte[] DONE = {1};
 
   private static final List<AutoCloseable> OPENED = new CopyOnWriteArrayList<>();
-  private static CompletableFuture<byte[]> toOlderBuild;
-  private static CompletableFuture<byte[]> toSameBuild;
-  private static CompletableFuture<byte[]> fromOlderBuild;
+  private static CompletableFuture<byte[]> toLiveNeighbour;
   private static CompletableFuture<Duration> toDeadNeighbour;
 
   @BeforeAll
@@ -61,9 +47,7 @@ final class LongCallTest {
         new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, service);
     OPENED.add(own);
 
-    toOlderBuild = call(peers, start(onAnyPort().addService(olderService())).getPort());
-    toSameBuild = call(peers, own.port());
-    fromOlderBuild = callAsOlderBuild(own.port());
+    toLiveNeighbour = call(peers, own.port());
     toDeadNeighbour = callAndSilence(peers, own.port());
   }
 
@@ -75,18 +59,8 @@ final class LongCallTest {
   }
 
   @Test
-  void shouldWaitForANeighbourThatForbidsPings() {
-    assertThat(toOlderBuild).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(DONE);
-  }
-
-  @Test
   void shouldWaitForANeighbourThatGivesSignsOfLife() {
-    assertThat(toSameBuild).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(DONE);
-  }
-
-  @Test
-  void shouldLetNeighboursPingThatWait() {
-    assertThat(fromOlderBuild).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(DONE);
+    assertThat(toLiveNeighbour).succeedsWithin(Duration.ofSeconds(60)).isEqualTo(DONE);
   }
 
   @Test
@@ -104,69 +78,6 @@ final class LongCallTest {
   private static CompletableFuture<byte[]> work() {
     return CompletableFuture.supplyAsync(
         () -> DONE, CompletableFuture.delayedExecutor(WORK_MILLIS, TimeUnit.MILLISECONDS));
-  }
-
-  private static NettyServerBuilder onAnyPort() {
-    return NettyServerBuilder.forAddress(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-  }
-
-  private static Server start(NettyServerBuilder builder) throws IOException {
-    Server server = builder.build().start();
-    OPENED.add(server::shutdownNow);
-    return server;
-  }
-
-  /** What the build before has: no question whether it is there, and no word about pings. */
-  private static ServerServiceDefinition olderService() {
-    return ServerServiceDefinition.builder("seatkeeper.Peers")
-        .addMethod(
-            GrpcMethods.descriptorOf(PeerMethod.SNAPSHOT),
-            ServerCalls.asyncUnaryCall(
-                (byte[] _, StreamObserver<byte[]> answer) -> {
-                  var _ =
-                      work()
-                          .thenAccept(
-                              bytes -> {
-                                answer.onNext(bytes);
-                                answer.onCompleted();
-                              });
-                }))
-        .build();
-  }
-
-  /** As the build before does it: with pings alone. */
-  private static CompletableFuture<byte[]> callAsOlderBuild(int port) {
-    ManagedChannel channel =
-        NettyChannelBuilder.forTarget("127.0.0.1:" + port)
-            .usePlaintext()
-            .keepAliveTime(5, TimeUnit.SECONDS)
-            .keepAliveTimeout(5, TimeUnit.SECONDS)
-            .build();
-    OPENED.add(channel::shutdownNow);
-    CompletableFuture<byte[]> answer = new CompletableFuture<>();
-    ClientCalls.asyncUnaryCall(
-        channel.newCall(
-            GrpcMethods.descriptorOf(PeerMethod.SNAPSHOT),
-            CallOptions.DEFAULT.withDeadlineAfter(DEADLINE_MILLIS, TimeUnit.MILLISECONDS)),
-        new byte[0],
-        new StreamObserver<>() {
-          @Override
-          public void onNext(byte[] bytes) {
-            answer.complete(bytes);
-          }
-
-          @Override
-          public void onError(Throwable failure) {
-            answer.completeExceptionally(failure);
-          }
-
-          @Override
-          public void onCompleted() {
-            // The only message has completed the answer.
-          }
-        });
-    return answer;
   }
 
   /** Calls through a line that carries nothing any more once the call is there. */

@@ -13,15 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -33,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Calls over TLS, between nodes of this build and with older ones, which speak gRPC. */
+/** Calls between nodes over TLS. */
 @Timeout(180)
 @Tag("integration")
 final class PeerTlsTest {
@@ -90,47 +82,6 @@ final class PeerTlsTest {
   void shouldRefuseANodeOfAnotherAuthority() {
     assertThatThrownBy(() -> call(strange, "localhost:" + port.port()))
         .hasCauseInstanceOf(PeerUnreachableException.class);
-  }
-
-  @Test
-  void shouldAnswerAnOlderBuild() {
-    ManagedChannel older =
-        NettyChannelBuilder.forTarget("localhost:" + port.port())
-            .sslContext(ours.clientContext())
-            .build();
-    try {
-      assertThat(
-              ClientCalls.blockingUnaryCall(
-                  older, GrpcMethods.descriptorOf(PeerMethod.FETCH), CallOptions.DEFAULT, WORD))
-          .isEqualTo(WORD);
-    } finally {
-      older.shutdownNow();
-    }
-  }
-
-  @Test
-  void shouldCallAnOlderBuild() throws IOException {
-    ServerServiceDefinition saysBack =
-        ServerServiceDefinition.builder("seatkeeper.Peers")
-            .addMethod(
-                GrpcMethods.descriptorOf(PeerMethod.FETCH),
-                ServerCalls.asyncUnaryCall(
-                    (request, answer) -> {
-                      answer.onNext(request);
-                      answer.onCompleted();
-                    }))
-            .build();
-    Server older =
-        NettyServerBuilder.forAddress(ANY_PORT)
-            .sslContext(ours.serverContext())
-            .addService(saysBack)
-            .build()
-            .start();
-    try {
-      assertThat(call(ours, "localhost:" + older.getPort())).isEqualTo(WORD);
-    } finally {
-      older.shutdownNow();
-    }
   }
 
   private static byte[] call(PeerTls tls, String address) {

@@ -1,11 +1,14 @@
 package io.seatkeeper.replication.raft;
 
+import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerMethod;
+import io.seatkeeper.replication.peer.PeerPort;
+import io.seatkeeper.replication.peer.PeerService;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -17,16 +20,11 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Server;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 
 /** A second member of a node's log whom the test plays: it says yes to whoever asks for a vote. */
 final class PlayedPeer implements AutoCloseable {
@@ -34,8 +32,9 @@ final class PlayedPeer implements AutoCloseable {
 
   private static final long SECONDS = 60;
 
-  private final Server server;
-  private final ManagedChannel channel;
+  private final PeerChannels channels = new PeerChannels(null);
+  private final PeerPort port;
+  private final String nodeAddress;
   private final RaftPeerId node;
   private final RaftGroupId log;
 
@@ -55,68 +54,51 @@ final class PlayedPeer implements AutoCloseable {
       throws IOException {
     this.node = node;
     this.log = log;
-    this.channel = NettyChannelBuilder.forTarget(address).usePlaintext().build();
-    this.server =
-        NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-            .addService(new Service(onVote, onEntries))
-            .build()
-            .start();
+    this.nodeAddress = address;
+    PeerService service = new PeerService();
+    service.registerBlocking(
+        PeerMethod.VOTE,
+        bytes -> {
+          RequestVoteRequestProto request = RequestVoteRequestProto.parseFrom(bytes);
+          onVote.accept(request);
+          return grant(request).toByteArray();
+        });
+    for (PeerMethod method : List.of(PeerMethod.ENTRIES, PeerMethod.HEARTBEAT)) {
+      service.register(
+          method,
+          bytes -> {
+            onEntries.accept(
+                RaftMemberRpcClient.parseMessage(AppendEntriesRequestProto.parser(), bytes));
+            // It never answers a leader.
+            return new CompletableFuture<>();
+          });
+    }
+    this.port =
+        new PeerPort(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), null, service);
   }
 
-  private static final class Service
-      extends RaftServerProtocolServiceGrpc.RaftServerProtocolServiceImplBase {
-    private final Consumer<RequestVoteRequestProto> onVote;
-    private final Consumer<AppendEntriesRequestProto> onEntries;
-
-    Service(
-        Consumer<RequestVoteRequestProto> onVote, Consumer<AppendEntriesRequestProto> onEntries) {
-      this.onVote = onVote;
-      this.onEntries = onEntries;
-    }
-
-    @Override
-    public void requestVote(
-        RequestVoteRequestProto request, StreamObserver<RequestVoteReplyProto> answer) {
-      onVote.accept(request);
-      RaftRpcRequestProto question = request.getServerRequest();
-      answer.onNext(
-          RequestVoteReplyProto.newBuilder()
-              .setTerm(request.getCandidateTerm())
-              .setServerReply(
-                  RaftRpcReplyProto.newBuilder()
-                      .setRequestorId(question.getRequestorId())
-                      .setReplyId(question.getReplyId())
-                      .setRaftGroupId(question.getRaftGroupId())
-                      .setCallId(question.getCallId())
-                      .setSuccess(true))
-              .build());
-      answer.onCompleted();
-    }
-
-    @Override
-    public StreamObserver<AppendEntriesRequestProto> appendEntries(
-        StreamObserver<AppendEntriesReplyProto> answers) {
-      return new StreamObserver<>() {
-        @Override
-        public void onNext(AppendEntriesRequestProto request) {
-          onEntries.accept(request);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-          // The node went away.
-        }
-
-        @Override
-        public void onCompleted() {
-          answers.onCompleted();
-        }
-      };
-    }
+  private static RequestVoteReplyProto grant(RequestVoteRequestProto request) {
+    RaftRpcRequestProto question = request.getServerRequest();
+    return RequestVoteReplyProto.newBuilder()
+        .setTerm(request.getCandidateTerm())
+        .setServerReply(
+            RaftRpcReplyProto.newBuilder()
+                .setRequestorId(question.getRequestorId())
+                .setReplyId(question.getReplyId())
+                .setRaftGroupId(question.getRaftGroupId())
+                .setCallId(question.getCallId())
+                .setSuccess(true))
+        .build();
   }
 
   String address() {
-    return "127.0.0.1:" + server.getPort();
+    return "127.0.0.1:" + port.port();
+  }
+
+  private byte[] call(PeerMethod method, MessageLite request) {
+    return channels
+        .call(nodeAddress, method, request.toByteArray(), TimeUnit.SECONDS.toMillis(SECONDS))
+        .join();
   }
 
   /** Asks the node for its vote. */
@@ -127,42 +109,39 @@ final class PlayedPeer implements AutoCloseable {
   /** The same as any member, whose log ends so; whether it would get the vote, or for the vote. */
   RequestVoteReplyProto askForVote(
       RaftPeerId asker, long term, TermIndex lastEntry, boolean whetherOnly) {
-    return RaftServerProtocolServiceGrpc.newBlockingStub(channel)
-        .withWaitForReady()
-        .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
-        .requestVote(
-            RequestVoteRequestProto.newBuilder()
-                .setServerRequest(question(asker))
-                .setCandidateTerm(term)
-                .setCandidateLastEntry(lastEntry.toProto())
-                .setPreVote(whetherOnly)
-                .build());
+    RequestVoteRequestProto request =
+        RequestVoteRequestProto.newBuilder()
+            .setServerRequest(question(asker))
+            .setCandidateTerm(term)
+            .setCandidateLastEntry(lastEntry.toProto())
+            .setPreVote(whetherOnly)
+            .build();
+    return RaftMemberRpcClient.parseMessage(
+        RequestVoteReplyProto.parser(), call(PeerMethod.VOTE, request));
   }
 
   /** Tells the node that it leads, and waits for the answer. */
-  AppendEntriesReplyProto lead(long term) throws InterruptedException {
+  AppendEntriesReplyProto lead(long term) {
     return lead(ID, term);
   }
 
   /** The same as any member. */
-  AppendEntriesReplyProto lead(RaftPeerId leader, long term) throws InterruptedException {
+  AppendEntriesReplyProto lead(RaftPeerId leader, long term) {
     return lead(leader, term, false, -1, List.of());
   }
 
   /** Brings a node that joins the log's first entry. The node has not joined by that. */
-  AppendEntriesReplyProto bringMembers(long term, RaftPeerId... members)
-      throws InterruptedException {
+  AppendEntriesReplyProto bringMembers(long term, RaftPeerId... members) {
     return lead(ID, term, true, -1, List.of(membersEntry(term, 0, members)));
   }
 
   /** Brings a member the log's entry after the first: who is a member now. */
-  AppendEntriesReplyProto changeMembers(long term, RaftPeerId... members)
-      throws InterruptedException {
+  AppendEntriesReplyProto changeMembers(long term, RaftPeerId... members) {
     return lead(ID, term, false, 0, List.of(membersEntry(term, 1, members)));
   }
 
   /** Tells the node that a majority has the log up to an entry. */
-  AppendEntriesReplyProto commit(long term, long index) throws InterruptedException {
+  AppendEntriesReplyProto commit(long term, long index) {
     return lead(ID, term, false, index, List.of());
   }
 
@@ -180,29 +159,7 @@ final class PlayedPeer implements AutoCloseable {
   }
 
   private AppendEntriesReplyProto lead(
-      RaftPeerId leader, long term, boolean joins, long committed, List<LogEntryProto> entries)
-      throws InterruptedException {
-    BlockingQueue<AppendEntriesReplyProto> answers = new ArrayBlockingQueue<>(1);
-    StreamObserver<AppendEntriesRequestProto> questions =
-        RaftServerProtocolServiceGrpc.newStub(channel)
-            .withDeadlineAfter(SECONDS, TimeUnit.SECONDS)
-            .appendEntries(
-                new StreamObserver<>() {
-                  @Override
-                  public void onNext(AppendEntriesReplyProto answer) {
-                    answers.add(answer);
-                  }
-
-                  @Override
-                  public void onError(Throwable failure) {
-                    // The test then misses the answer.
-                  }
-
-                  @Override
-                  public void onCompleted() {
-                    // The only answer is there.
-                  }
-                });
+      RaftPeerId leader, long term, boolean joins, long committed, List<LogEntryProto> entries) {
     AppendEntriesRequestProto.Builder message =
         AppendEntriesRequestProto.newBuilder()
             .setServerRequest(question(leader))
@@ -214,13 +171,8 @@ final class PlayedPeer implements AutoCloseable {
     if (before >= 0) {
       message.setPreviousLog(TermIndex.valueOf(term, before).toProto());
     }
-    questions.onNext(message.build());
-    AppendEntriesReplyProto answer = answers.poll(SECONDS, TimeUnit.SECONDS);
-    questions.onCompleted();
-    if (answer == null) {
-      throw new AssertionError("the node did not answer its leader");
-    }
-    return answer;
+    return RaftMemberRpcClient.parseMessage(
+        AppendEntriesReplyProto.parser(), call(PeerMethod.ENTRIES, message.build()));
   }
 
   private RaftRpcRequestProto question(RaftPeerId from) {
@@ -233,7 +185,7 @@ final class PlayedPeer implements AutoCloseable {
 
   @Override
   public void close() {
-    channel.shutdownNow();
-    server.shutdownNow();
+    channels.close();
+    port.close();
   }
 }

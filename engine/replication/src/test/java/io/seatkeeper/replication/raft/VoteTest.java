@@ -9,6 +9,7 @@ import io.seatkeeper.replication.Nodes;
 import io.seatkeeper.replication.PowerCutDisk;
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.peer.PeerChannels;
+import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerService;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
@@ -36,7 +37,6 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -124,7 +124,7 @@ final class VoteTest {
             });
 
     assertThatThrownBy(() -> peer.askForVote(TERM))
-        .isInstanceOf(StatusRuntimeException.class)
+        .hasCauseInstanceOf(PeerRefusedException.class)
         .hasMessageContaining("no room");
     int answers = tried.get();
     Nodes.await("it wants to be elected", () -> tried.get() > answers);
