@@ -62,6 +62,7 @@
     <avaje-jsonb.version>3.11</avaje-jsonb.version>
     <errorprone.version>2.54.0</errorprone.version>
     <fabric8.version>8.0.0</fabric8.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <closure-compiler.version>v20261118</closure-compiler.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <fastcsv.version>4.4.1</fastcsv.version>
@@ -399,6 +400,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-compress</artifactId>
         <version>${commons-compress.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.ben-manes.caffeine</groupId>
+        <artifactId>caffeine</artifactId>
+        <version>${caffeine.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

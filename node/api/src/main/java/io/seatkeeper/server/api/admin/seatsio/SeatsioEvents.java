@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.seatsio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.command.Command.PaperCommand;
@@ -43,7 +44,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -79,7 +79,8 @@ public final class SeatsioEvents {
   private final DocumentStore<Outer> documents;
   private final SeatsioConfigStore configs;
   private final ChartDetailsStore details;
-  private final Map<String, CachedDetails> detailsCache = new ConcurrentHashMap<>();
+  private final Map<String, CachedDetails> detailsCache =
+      Caffeine.newBuilder().maximumSize(MAX_INDEXED).<String, CachedDetails>build().asMap();
 
   /**
    * The event attributes that only Seats.io's clients use.
@@ -176,9 +177,6 @@ public final class SeatsioEvents {
 
   SeatsioChartObjects.Details chartDetails(String workspace, String chart) {
     DocumentStore.Versioned<ChartDetails> kept = details.get(workspace, chart);
-    if (detailsCache.size() > MAX_INDEXED) {
-      detailsCache.clear();
-    }
     return detailsCache.compute(
             workspace + "/" + chart,
             (_, known) ->

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.inventory.salesrules;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.replication.time.TimeSource;
@@ -10,7 +11,6 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.problem.ProblemException;
 import java.time.Instant;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,8 @@ public final class OnlineSaleGate {
   private static final int MAX_CACHED = 10_000;
 
   private final TimeSource time;
-  private final Map<Integer, CacheEntry> cache = new ConcurrentHashMap<>();
+  private final Map<Integer, CacheEntry> cache =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).<Integer, CacheEntry>build().asMap();
   private volatile BiFunction<EventMetadata, Instant, Closure> rule = (_, _) -> Closure.NO;
   private volatile LongSupplier changes = () -> 0;
 
@@ -111,9 +112,6 @@ public final class OnlineSaleGate {
     long seen = changes.getAsLong();
     Instant now = time.instant();
     Closure closed = rule.apply(event, now);
-    if (cache.size() >= MAX_CACHED) {
-      cache.clear();
-    }
     cache.put(event.number(), new CacheEntry(closed, now.toEpochMilli(), seen));
     return closed;
   }

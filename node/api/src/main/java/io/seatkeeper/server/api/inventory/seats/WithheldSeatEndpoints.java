@@ -5,6 +5,7 @@ import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.TOLERANT;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
@@ -26,7 +27,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,8 @@ public final class WithheldSeatEndpoints {
   private final TimeSource time;
   private final EventDirectory events;
   private final PromoCodeValidator codeValidator;
-  private final Map<BuyerAccess, CacheEntry> cache = new ConcurrentHashMap<>();
+  private final Map<BuyerAccess, CacheEntry> cache =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).<BuyerAccess, CacheEntry>build().asMap();
 
   public WithheldSeatEndpoints(
       EventDirectory events, PromoCodeValidator codeValidator, TimeSource time) {
@@ -94,9 +95,6 @@ public final class WithheldSeatEndpoints {
         event.shard().read(view -> buyerAccess(view, event.number(), code, channels));
     if (access == null) {
       throw Problems.eventUnknown(event.key()).toException();
-    }
-    if (cache.size() >= MAX_CACHED) {
-      cache.clear();
     }
     CacheEntry found =
         cache.compute(

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.inventory.waitingroom;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.state.EventView;
@@ -16,7 +17,6 @@ import io.seatkeeper.server.ticketing.waitingroom.QueueRegistrationSecrets;
 import io.seatkeeper.server.ticketing.waitingroom.QueueSpeedEstimator;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,7 +39,8 @@ public final class QueueStatusCache {
   private final EventDirectory events;
   private final Function<EventMetadata, QueueBodies.CatalogueData> catalogueData;
   private final QueueSigningKeys keys;
-  private final Map<String, Slot> slots = new ConcurrentHashMap<>();
+  private final Map<String, Slot> slots =
+      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).<String, Slot>build().asMap();
 
   QueueStatusCache(
       EventDirectory events,
@@ -101,9 +102,6 @@ public final class QueueStatusCache {
 
   /** Passes a queue's status to a callback, at once or after a refresh. Call on the event loop. */
   void withStatus(Exchange exchange, String key, Consumer<Status> callback) {
-    if (slots.size() > MAX_ENTRIES) {
-      slots.clear();
-    }
     Slot slot = slots.computeIfAbsent(key, _ -> new Slot());
     Status known = slot.status;
     long ageNanos = known == null ? Long.MAX_VALUE : time.nanos() - known.createdNanos();

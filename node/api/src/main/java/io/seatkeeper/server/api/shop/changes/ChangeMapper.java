@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.changes;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
@@ -37,13 +38,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeMapper {
   private static final int MAX_CACHED_EVENTS = 16;
+  private static final int MAX_CACHED_VENUES = 256;
 
   private final EventArchive archive;
-  private final Map<Integer, Departure> departures = new ConcurrentHashMap<>();
+  private final Map<Integer, Departure> departures =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED_VENUES).<Integer, Departure>build().asMap();
   private final CellMoves moves;
   private final EventAuditLog auditLog;
   private final Map<Integer, ChangeFeedEvent> events = new ConcurrentHashMap<>();
-  private final Map<Integer, Venue> venues = new ConcurrentHashMap<>();
+  private final Map<Integer, Venue> venues =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED_VENUES).<Integer, Venue>build().asMap();
   private final SequencedMap<Integer, OrderStateHistory> histories = new LinkedHashMap<>();
 
   ChangeMapper(EventArchive archive, EventAuditLog auditLog, CellMoves moves) {
@@ -263,9 +267,6 @@ final class ChangeMapper {
     Venue venue = venues.get(event);
     if (venue == null || object >= venue.objectCount()) {
       venue = Objects.requireNonNull(readEvent(shard, event, EventView::venue));
-      if (venues.size() > MAX_CACHED_EVENTS * MAX_CACHED_EVENTS) {
-        venues.clear();
-      }
       venues.put(event, venue);
     }
     return venue.object(object);
@@ -312,9 +313,6 @@ final class ChangeMapper {
     long phaseChanges = moves.phaseChanges();
     Departure known = departures.get(event);
     if (known == null || known.phaseChanges != phaseChanges) {
-      if (departures.size() > MAX_CACHED_EVENTS * MAX_CACHED_EVENTS) {
-        departures.clear();
-      }
       known =
           new Departure(
               phaseChanges,

@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Looks up the places of orders with their ticket identifiers. For the few orders that were
@@ -28,7 +28,8 @@ public final class TicketPlaceLookup {
 
   private final EventArchive archive;
   private final PaidOrderHistory history;
-  private final Map<Version, TicketPlaces> cache = new ConcurrentHashMap<>();
+  private final Map<Version, TicketPlaces> cache =
+      Caffeine.newBuilder().maximumSize(MAX_CACHED).<Version, TicketPlaces>build().asMap();
 
   public TicketPlaceLookup(EventArchive archive, EventAuditLog auditLog, Restores restores) {
     this.archive = archive;
@@ -87,9 +88,6 @@ public final class TicketPlaceLookup {
 
   private TicketPlaces computeAndCache(Shard home, OrderView order, List<OrderRevision> revisions) {
     TicketPlaces places = computePlaces(home, order, revisions);
-    if (cache.size() >= MAX_CACHED) {
-      cache.clear();
-    }
     cache.put(Version.of(order), places);
     return places;
   }
