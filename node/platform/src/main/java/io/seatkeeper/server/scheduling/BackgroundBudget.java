@@ -27,8 +27,11 @@ public final class BackgroundBudget {
   /** Less than a client or a load balancer waits for a report. */
   public static final Duration MAX_PAUSE = Duration.ofSeconds(10);
 
-  /** Until a snapshot is written, a restart has to replay the log from the one before. */
-  private static final Duration MAX_SNAPSHOT_PAUSE = Duration.ofMinutes(1);
+  /**
+   * Until a snapshot is written, a restart has to replay the log from the one before. On two slow
+   * cores, a large sale's snapshot needs more than a minute of pauses.
+   */
+  private static final Duration MAX_SNAPSHOT_PAUSE = Duration.ofMinutes(4);
 
   /** Each kind of work gets one part in this many of the processors' time. */
   private static final int PARTS = 20;
