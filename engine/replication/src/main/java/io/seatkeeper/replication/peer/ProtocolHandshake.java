@@ -8,8 +8,8 @@ import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
 import org.apache.ratis.thirdparty.io.netty.buffer.Unpooled;
 
 /**
- * The first bytes of a connection, by which two nodes recognise each other. Other releases rely on
- * them, so they never change.
+ * The first bytes of a connection, by which two nodes recognise each other. The caller's look like
+ * HTTP/2, which nodes do not speak: other releases expect exactly these bytes.
  */
 final class ProtocolHandshake {
   private static final byte[] HTTP2 = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);

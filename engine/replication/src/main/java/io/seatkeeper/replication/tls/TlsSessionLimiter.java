@@ -13,9 +13,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Limits TLS session resumption to one second, and never across a reload of the files.
  *
- * <p>A resumed session presents no certificate, so it would outlive its CA, and Netty has no hook
- * to check it again. Connections between nodes are few and long-lived, so full handshakes cost next
- * to nothing. Safe for concurrent use.
+ * <p>A resumed session presents no certificate, so it would outlive its CA. Connections between
+ * nodes are few and long-lived, so full handshakes cost next to nothing. Safe for concurrent use.
  */
 final class TlsSessionLimiter {
   private static final Logger LOGGER = LoggerFactory.getLogger(TlsSessionLimiter.class);
