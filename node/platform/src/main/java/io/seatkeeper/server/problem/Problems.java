@@ -101,4 +101,12 @@ public final class Problems {
   public static ProblemException invalidQuery(String parameter, String detail) {
     return Problem.of(ProblemCode.QUERY_INVALID, detail).withField(parameter).toException();
   }
+
+  public static RuntimeException fieldConflict(String field, String other) {
+    return Problem.of(
+            ProblemCode.FIELDS_IN_CONFLICT,
+            "The fields " + field + " and " + other + " are mutually exclusive. Provide only one.")
+        .withPointer("/" + field)
+        .toException();
+  }
 }

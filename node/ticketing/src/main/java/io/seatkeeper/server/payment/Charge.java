@@ -21,16 +21,6 @@ public record Charge(
     long amount,
     String payment,
     long remainingMillis) {
-  static Charge of(OrderName name, PaymentOrderAccess.OrderContext ordered) {
-    return new Charge(
-        name,
-        ordered.mode(),
-        ordered.order().idempotencyId(),
-        ordered.order().currency(),
-        ordered.order().charged(),
-        OfflinePayment.of(ordered.order()) == null ? ordered.order().payment() : "",
-        ordered.remainingMillis());
-  }
 
   /** The charge for one of the order's payments, each of which has its own idempotency id. */
   Charge withPayment(String its) {

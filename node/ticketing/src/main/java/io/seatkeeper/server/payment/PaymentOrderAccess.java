@@ -18,7 +18,19 @@ public interface PaymentOrderAccess {
    * @param remainingMillis the time until it expires; 0 unless it is open
    * @param maxHoldMillis the longest hold that its event allows, from any moment
    */
-  record OrderContext(OrderView order, Mode mode, long remainingMillis, long maxHoldMillis) {}
+  record OrderContext(OrderView order, Mode mode, long remainingMillis, long maxHoldMillis) {
+    /** The order's payment, as its provider is told about it. */
+    public Charge toCharge(OrderName name) {
+      return new Charge(
+          name,
+          mode,
+          order.idempotencyId(),
+          order.currency(),
+          order.charged(),
+          OfflinePayment.of(order) == null ? order.payment() : "",
+          remainingMillis);
+    }
+  }
 
   /** Builds a step's command for the order's event. */
   @FunctionalInterface

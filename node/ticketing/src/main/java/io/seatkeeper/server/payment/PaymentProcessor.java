@@ -220,7 +220,7 @@ public final class PaymentProcessor implements AutoCloseable {
     return provider != null
         && ordered.order().state() == OrderState.OPEN
         && !ordered.order().annotations().attempt().isNone()
-        && provider.defersPoll(Charge.of(name, ordered));
+        && provider.defersPoll(ordered.toCharge(name));
   }
 
   /**
@@ -301,7 +301,7 @@ public final class PaymentProcessor implements AutoCloseable {
     if (card != null && ordered.order().owed() > 0) {
       return differences.pay(name, ordered, provider, card, key);
     }
-    Charge charge = Charge.of(name, ordered);
+    Charge charge = ordered.toCharge(name);
     PaymentAttempt started = ordered.order().annotations().attempt();
     if (!started.isNone()) {
       provider.resumeAttempt(charge, started);
@@ -328,7 +328,7 @@ public final class PaymentProcessor implements AutoCloseable {
           && !orders.isOnHold(name)
           && (ordered.order().state() == OrderState.OPEN || tryBeginRefresh(name))
           && advancePayment(name, null) instanceof Standing.AwaitsBuyer) {
-        Standing voided = calls.call(() -> provider.giveUp(Charge.of(name, ordered)));
+        Standing voided = calls.call(() -> provider.giveUp(ordered.toCharge(name)));
         steps.run(name, ordered, provider, voided, null);
       }
     } catch (NotDoneException e) {
@@ -351,7 +351,7 @@ public final class PaymentProcessor implements AutoCloseable {
         ordered != null
             && provider != null
             && ordered.order().state() == OrderState.OPEN
-            && provider.prefersNotification(Charge.of(name, ordered));
+            && provider.prefersNotification(ordered.toCharge(name));
     if (!waits && tryBeginRefresh(name)) {
       reconcileLater(name);
     }

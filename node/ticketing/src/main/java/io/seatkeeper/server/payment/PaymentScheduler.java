@@ -180,14 +180,14 @@ final class PaymentScheduler implements AutoCloseable {
   private boolean isBegun(OrderName name, OrderContext ordered) {
     PaymentProvider provider = providers.of(ordered.mode());
     return !ordered.order().annotations().attempt().isNone()
-        || (provider != null && provider.isBegun(Charge.of(name, ordered)));
+        || (provider != null && provider.isBegun(ordered.toCharge(name)));
   }
 
   private void reportApproval(OrderName name, String approval) throws InterruptedException {
     OrderContext ordered = orders.find(name);
     PaymentProvider provider = ordered == null ? null : providers.of(ordered.mode());
     if (ordered != null && provider != null) {
-      provider.hearOfApproval(Charge.of(name, ordered), approval);
+      provider.hearOfApproval(ordered.toCharge(name), approval);
     }
   }
 

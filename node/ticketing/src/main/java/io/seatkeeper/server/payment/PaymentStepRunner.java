@@ -81,7 +81,7 @@ final class PaymentStepRunner {
       }
       PaymentOrderAccess.Step logged = toLogStep(step, standing, key);
       if (logged == null) {
-        Standing next = runProviderStep(step, provider, Charge.of(name, ordered));
+        Standing next = runProviderStep(step, provider, ordered.toCharge(name));
         if (next.equals(standing)) {
           return standing;
         }
@@ -103,7 +103,7 @@ final class PaymentStepRunner {
   /** A failure here keeps the approval from the buyer, so no money moves for an unknown attempt. */
   private OrderContext recordAttempt(OrderName name, OrderContext ordered, PaymentProvider provider)
       throws InterruptedException {
-    PaymentAttempt attempt = provider.attemptOf(Charge.of(name, ordered));
+    PaymentAttempt attempt = provider.attemptOf(ordered.toCharge(name));
     if (attempt.isNone() || !ordered.order().annotations().attempt().isNone()) {
       return ordered;
     }

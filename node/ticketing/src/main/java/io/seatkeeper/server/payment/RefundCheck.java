@@ -46,7 +46,7 @@ final class RefundCheck {
     if (provider == null || orders.isOnHold(name)) {
       return;
     }
-    Charge charge = Charge.of(name, ordered);
+    Charge charge = ordered.toCharge(name);
     recordOutcomes(name, payment, calls.call(() -> provider.refunds(charge, payment)));
   }
 

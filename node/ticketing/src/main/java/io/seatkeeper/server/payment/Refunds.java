@@ -79,7 +79,7 @@ final class Refunds {
     if (payments.isEmpty() || provider == null) {
       rejectUnlessRefunded(name, ordered);
     } else if (order.refundDueOf(payments.getFirst()) == order.charged() && !order.isCorrected()) {
-      refundWhole(Charge.of(name, ordered), provider);
+      refundWhole(ordered.toCharge(name), provider);
     } else {
       boolean finished = true;
       for (String payment : payments) {
@@ -178,7 +178,7 @@ final class Refunds {
     List<MadeRefund> all = new ArrayList<>();
     for (String payment : first.order().paymentsToRefund()) {
       if (provider != null && OfflinePayment.of(payment, name.reference()) == null) {
-        List<MadeRefund> made = calls.call(() -> provider.refunds(Charge.of(name, first), payment));
+        List<MadeRefund> made = calls.call(() -> provider.refunds(first.toCharge(name), payment));
         if (!orders.isOnHold(name)) {
           check.recordOutcomes(name, payment, made);
         }
@@ -193,10 +193,9 @@ final class Refunds {
 
   private static long unrecordedAmount(OrderView order, List<MadeRefund> refunds) {
     return refunds.stream()
-        .filter(
-            made ->
-                made.state() != MadeRefund.State.FAILED
-                    && !RefundCheck.isRecorded(order, made.refund()))
+        .filter(made ->
+            made.state() != MadeRefund.State.FAILED
+                && !RefundCheck.isRecorded(order, made.refund()))
         .mapToLong(MadeRefund::amount)
         .sum();
   }
@@ -212,8 +211,7 @@ final class Refunds {
       return List.of();
     }
     try {
-      return calls.call(
-          () -> provider.refunds(Charge.of(name, ordered), ordered.order().payment()));
+      return calls.call(() -> provider.refunds(ordered.toCharge(name), ordered.order().payment()));
     } catch (NotDoneException | UnansweredException _) {
       return List.of();
     }
@@ -246,7 +244,7 @@ final class Refunds {
                       .map(OrderLedger.Refund::refund),
                   pending.stream().map(MadeRefund::refund))
               .collect(Collectors.toUnmodifiableSet());
-      Charge charge = Charge.of(name, ordered).withPayment(payment);
+      Charge charge = ordered.toCharge(name).withPayment(payment);
       PartRefund part = calls.call(() -> provider.refundPart(charge, uncovered, known));
       if (part == null) {
         throw pending.isEmpty() ? RefundObstacle.UNSUPPORTED.toException() : refundPendingProblem();

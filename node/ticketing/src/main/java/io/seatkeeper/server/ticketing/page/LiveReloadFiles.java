@@ -79,7 +79,7 @@ final class LiveReloadFiles {
     if (!now.equals(textsRead)) {
       textsRead = now;
       try {
-        texts.readFrom(this);
+        texts.readFrom(this::read);
       } catch (IllegalStateException e) {
         LOG.warn(
             "Could not reload the page texts; keeping the previous ones: {}", e.getMessage(), e);

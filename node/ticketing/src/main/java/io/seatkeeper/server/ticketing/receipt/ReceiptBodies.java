@@ -4,6 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.payment.method.NamedPaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,14 +44,6 @@ public final class ReceiptBodies {
       @ApiDoc("The path of the receipts page, including the order's key.") String link,
       @ApiDoc("The same link as an absolute URL.") String url,
       @Nullable NamedPaymentMethod paymentMethod) {}
-
-  @Json
-  @ResponseSchema(
-      "The online payment method, if it is not a card. Fields such as paidBy and way still say"
-          + " `card`.")
-  public record NamedPaymentMethod(
-      @ApiDoc("The method's key, such as ideal or paypal. More may be added.") String method,
-      @ApiDoc("The display name.") String name) {}
 
   /** The seller's details. Missing fields are empty. */
   @Json

@@ -1,9 +1,9 @@
 package io.seatkeeper.server.ticketing.receipt;
 
+import io.seatkeeper.server.payment.method.NamedPaymentMethod;
 import io.seatkeeper.server.ticketing.page.ReceiptTexts;
 import io.seatkeeper.server.ticketing.pdf.PdfDocument;
 import io.seatkeeper.server.ticketing.pdf.PdfTextWriter.Style;
-import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.NamedPaymentMethod;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeat;

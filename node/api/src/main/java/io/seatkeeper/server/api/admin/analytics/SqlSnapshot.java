@@ -7,11 +7,11 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.analytics.SnapshotRow.Table;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.purged.LatestOrders;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
@@ -165,15 +165,14 @@ final class SqlSnapshot {
   private @Nullable EventWithOrders readEvent(int number, LatestOrders latest) {
     for (Shard shard : shards.shardsToSearch(number).toList()) {
       EventWithOrders read =
-          shard.read(
-              view -> {
-                EventView event = view.event(number);
-                return event == null
-                    ? null
-                    : new EventWithOrders(
-                        Event.of(event, event.deleted() ? Status.DELETED : Status.ACTIVE),
-                        view.orders(number).stream());
-              });
+          shard.read(view -> {
+            EventView event = view.event(number);
+            return event == null
+                ? null
+                : new EventWithOrders(
+                    Event.of(event, event.deleted() ? Status.DELETED : Status.ACTIVE),
+                    view.orders(number).stream());
+          });
       if (read != null) {
         return read;
       }
@@ -239,7 +238,7 @@ final class SqlSnapshot {
             order.event(),
             OrderMapper.formatState(order.state()),
             order.currency(),
-            PriceBodies.currencyDecimals(order.currency()),
+            Currencies.decimals(order.currency()),
             order.orderFee(),
             order.total(),
             order.totalPaid(),

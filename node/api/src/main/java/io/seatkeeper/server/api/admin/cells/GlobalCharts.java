@@ -6,7 +6,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import io.seatkeeper.server.rebalance.ShardProvisioner;
 import java.util.List;
@@ -77,7 +77,7 @@ final class GlobalCharts implements GlobalData {
   public void remove(Item item) throws InterruptedException {
     // An event may have started to use it just after the primary cell checked.
     var _ =
-        OrderOperations.tryRun(
+        CommandDispatcher.tryRun(
             () ->
                 sender.send(
                     catalogue,

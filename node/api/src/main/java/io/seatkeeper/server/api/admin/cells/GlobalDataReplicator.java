@@ -12,7 +12,7 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.cells.GlobalData.Item;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellCall;
@@ -216,7 +216,7 @@ public final class GlobalDataReplicator {
 
   private synchronized void pull() throws InterruptedException {
     long beganNanos = time.nanos();
-    CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
+    ShardReads.catchUp(List.of(catalogue), CATCH_UP);
     CellRegistry registry = cells.registry();
     Map<String, Long> digests = digests();
     Differences differences =

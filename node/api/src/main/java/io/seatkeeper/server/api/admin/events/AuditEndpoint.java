@@ -21,6 +21,7 @@ import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.admin.events.EventResponses.Audit;
 import io.seatkeeper.server.api.admin.events.EventResponses.AuditItem;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -29,7 +30,6 @@ import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.export.TableDownload;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.XlsxTable;
-import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.seats.SeatDetailsEndpoints;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -111,7 +111,7 @@ public final class AuditEndpoint {
 
   private static ZoneId timeZone(EventMetadata metadata) {
     return ZoneId.of(
-        metadata.readOr(SaleBodies.UTC, (_, seen) -> SaleBodies.timeZone(seen.sale().schedule())));
+        metadata.readOr(ApiTimes.UTC, (_, seen) -> ApiTimes.timeZoneOf(seen.sale().schedule())));
   }
 
   private ApiResponse readPage(Exchange exchange) {

@@ -17,6 +17,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.index.DocumentMirror;
@@ -101,7 +102,7 @@ public final class DeletedEventDocuments {
 
   /** Prepares to purge a deleted event, whose documents may have stayed under its key. */
   public void beforePurge(EventMetadata event) throws InterruptedException {
-    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    ShardReads.catchUp(shards.shards(), CATCH_UP);
     boolean latest =
         events.findDeleted(WorkspaceScope.of(event), event.key()).stream()
             .limit(1)
@@ -195,11 +196,10 @@ public final class DeletedEventDocuments {
   private @Nullable String keyOf(int event) {
     for (Shard shard : shards.eventShards()) {
       String key =
-          shard.read(
-              view -> {
-                EventView seen = view.event(event);
-                return seen == null ? null : seen.key();
-              });
+          shard.read(view -> {
+            EventView seen = view.event(event);
+            return seen == null ? null : seen.key();
+          });
       if (key != null) {
         return key;
       }
@@ -209,6 +209,6 @@ public final class DeletedEventDocuments {
 
   /** A moving event may not be visible on its target shard yet. */
   private void catchUp() {
-    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP);
+    ShardReads.catchUp(shards.eventShards(), CATCH_UP);
   }
 }

@@ -5,7 +5,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.events.EventResponses.Money;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +49,11 @@ public final class EventRevenue {
     }
     List<Money> money = new ArrayList<>();
     money.add(toMoney(currency, counted.getOrDefault(currency, EventRevenueView.NONE)));
-    counted.forEach(
-        (other, amounts) -> {
-          if (!other.equals(currency)) {
-            money.add(toMoney(other, amounts));
-          }
-        });
+    counted.forEach((other, amounts) -> {
+      if (!other.equals(currency)) {
+        money.add(toMoney(other, amounts));
+      }
+    });
     return money;
   }
 
@@ -90,7 +89,7 @@ public final class EventRevenue {
   private static Money toMoney(String currency, EventRevenueView money) {
     return new Money(
         currency,
-        PriceBodies.currencyDecimals(currency),
+        Currencies.decimals(currency),
         money.open(),
         money.authorised(),
         money.captured(),

@@ -18,6 +18,7 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.rebalance.IdempotentCommandSender;
@@ -87,7 +88,7 @@ public final class EventShardAssigner {
     }
     Function<ShardView, @Nullable ChartView> find = view -> view.chart(workspace, chart, version);
     if (shards.catalogue().read(find) == null) {
-      CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+      ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     }
     ChartView wanted = shards.catalogue().read(find);
     if (wanted == null) {
@@ -125,14 +126,12 @@ public final class EventShardAssigner {
   /** Archived events cause no load. Placements break ties, because they precede their events. */
   private synchronized String pickLeastLoadedShard(String key) {
     long now = shards.catalogue().logMillis();
-    assigned.removeIf(
-        each ->
-            now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
+    assigned.removeIf(each ->
+        now - each.logMillis > CREATION_MILLIS || ShardRouter.isActiveOn(each.shard, each.key));
     Comparator<Shard> load =
         Comparator.comparingLong(this::eventCountOn)
-            .thenComparingInt(
-                shard ->
-                    shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
+            .thenComparingInt(shard ->
+                shards.catalogue().read(view -> view.indexes().placementsOn(shard.name())));
     Shard emptiest = Collections.min(AddedShards.acceptingEvents(shards), load);
     assigned.add(new Assignment(key, emptiest, now));
     return emptiest.name();

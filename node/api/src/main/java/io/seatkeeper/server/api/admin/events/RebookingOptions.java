@@ -20,7 +20,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.orders.CorrectionBodies.OtherDate;
 import io.seatkeeper.server.api.shop.orders.CorrectionBodies.OtherDateList;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.tickets.ScannerTokenExpiry;
@@ -87,7 +87,7 @@ public final class RebookingOptions {
 
   private ApiResponse list(Exchange exchange) {
     EventMetadata event = orders.events().find(exchange);
-    LoadedOrder found = orders.find(event, OrderEndpoints.pathReference(exchange));
+    LoadedOrder found = orders.find(event, OrderAccess.pathReference(exchange));
     SortedMap<String, Candidate> near = new TreeMap<>();
     for (Shard shard : shards.eventShards()) {
       for (Candidate candidate : shard.read(view -> findCandidates(view, event))) {

@@ -15,6 +15,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellCall.Empty;
@@ -76,7 +77,7 @@ final class UnusedChartVersionsEndpoint {
   private ApiResponse delete(Exchange exchange) throws InterruptedException {
     String workspace = exchange.credential().workspace();
     String chart = exchange.param("chart");
-    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     ChartView newest = shards.catalogue().read(view -> view.chart(workspace, chart));
     if (newest == null) {
       throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
@@ -121,19 +122,17 @@ final class UnusedChartVersionsEndpoint {
    * another.
    */
   private Set<Integer> usedVersions(String workspace, String chart) {
-    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP);
+    ShardReads.catchUp(shards.eventShards(), CATCH_UP);
     Set<Integer> used = new HashSet<>();
     for (Shard shard : shards.eventShards()) {
       used.addAll(
-          shard.<List<Integer>>read(
-              view ->
-                  Stream.concat(view.events().stream(), view.deletedEvents().stream())
-                      .filter(
-                          each -> each.workspace().equals(workspace) && each.chart().equals(chart))
-                      .map(EventView::chartVersion)
-                      .toList()));
+          shard.<List<Integer>>read(view ->
+              Stream.concat(view.events().stream(), view.deletedEvents().stream())
+                  .filter(each -> each.workspace().equals(workspace) && each.chart().equals(chart))
+                  .map(EventView::chartVersion)
+                  .toList()));
     }
-    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     used.addAll(wordingArchive.chartVersionsInUse(workspace, chart));
     return used;
   }

@@ -11,6 +11,7 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.auth.RequestFingerprint;
 import io.seatkeeper.server.exchange.Exchange;
@@ -63,7 +64,7 @@ public record RequestRandomness(Shard catalogue, CommandDispatcher dispatcher, K
     }
     // An earlier attempt has stored one, or the catalogue is full, which must not keep an owner
     // from replacing a key.
-    CommandDispatcher.catchUp(List.of(catalogue), Duration.ofSeconds(2));
+    ShardReads.catchUp(List.of(catalogue), Duration.ofSeconds(2));
     StoredDocument stored = catalogue.read(view -> view.document(workspace, name));
     byte[] earlier = stored == null ? null : keyring.open(stored.bytes().toArray());
     return earlier == null ? created : earlier;

@@ -9,7 +9,7 @@ import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.USES;
 
 import io.seatkeeper.server.api.admin.lists.ColumnHints;
 import io.seatkeeper.server.api.admin.lists.ImportColumnKind;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.columns.ColumnProfile;
 import io.seatkeeper.server.columns.ColumnReview;
 import io.seatkeeper.server.columns.ValueShape;
@@ -58,7 +58,7 @@ final class CodeColumnHints implements ColumnHints {
   private static boolean isCodeLike(ColumnProfile column) {
     return column.isUnique()
         && !List.of(ValueShape.DATE, ValueShape.CONTACT).contains(column.shape())
-        && column.allMatch(text -> text.length() >= SaleRequests.MIN_CODE && !text.contains(" "));
+        && column.allMatch(text -> text.length() >= CommonRequests.MIN_CODE && !text.contains(" "));
   }
 
   /** A column called ID may only number the rows, beside codes under an unknown heading. */

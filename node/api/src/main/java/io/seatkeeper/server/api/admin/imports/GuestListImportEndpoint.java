@@ -27,6 +27,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.export.SeatListQuery;
 import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
@@ -182,7 +183,7 @@ final class GuestListImportEndpoint {
     if (options.mails()) {
       notifications.requireMailServer();
     }
-    CommandDispatcher.catchUp(List.of(event.shard(), catalogue), CATCH_UP);
+    ShardReads.catchUp(List.of(event.shard(), catalogue), CATCH_UP);
     personalData.catchUp(event.workspace());
     ListImportReport report = new ListImportReport();
     try (Permit permit = importLimiter.acquireForTable(exchange.body().uncompressedSize())) {
@@ -309,10 +310,9 @@ final class GuestListImportEndpoint {
                 maxPerOrder));
     difference.compare(read.parties(), list);
     Map<Integer, Integer> wanted = new HashMap<>();
-    difference.corrected.forEach(
-        order ->
-            order.unclaimed.forEach(
-                line -> wanted.merge(line.object(), -line.quantity(), Integer::sum)));
+    difference.corrected.forEach(order ->
+        order.unclaimed.forEach(
+            line -> wanted.merge(line.object(), -line.quantity(), Integer::sum)));
     difference.missing.stream()
         .filter(each -> each.state() == null)
         .flatMap(each -> each.party().places().stream())

@@ -22,11 +22,11 @@ import io.seatkeeper.server.api.admin.lists.ListCells;
 import io.seatkeeper.server.api.admin.lists.ListForm;
 import io.seatkeeper.server.api.admin.lists.ListImportReport;
 import io.seatkeeper.server.api.admin.lists.UploadedSpreadsheetRows;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes;
 import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes.OwnCode;
 import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes.OwnLimit;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.cells.CorruptedCellDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.ListDateParser;
@@ -166,13 +166,10 @@ final class MemberCodeReader {
       } else {
         list.doubtfulStatuses(row).stream()
             .limit(1)
-            .forEach(
-                status ->
-                    unclear.add(
-                        () ->
-                            "line %d (%s)"
-                                .formatted(
-                                    row.number(), ExampleCollector.truncate(status.text()))));
+            .forEach(status ->
+                unclear.add(() ->
+                    "line %d (%s)"
+                        .formatted(row.number(), ExampleCollector.truncate(status.text()))));
         addCode(row, code);
       }
     }
@@ -231,10 +228,10 @@ final class MemberCodeReader {
       return "The spreadsheet has shortened this number. Format the column as text and enter it"
           + " again.";
     }
-    if (code.length() > SaleRequests.MAX_CODE
-        || EventPromoCodes.normalise(code).length() < SaleRequests.MIN_CODE) {
+    if (code.length() > CommonRequests.MAX_CODE
+        || EventPromoCodes.normalise(code).length() < CommonRequests.MIN_CODE) {
       return "A code must have %d to %d characters, not counting spaces and hyphens."
-          .formatted(SaleRequests.MIN_CODE, SaleRequests.MAX_CODE);
+          .formatted(CommonRequests.MIN_CODE, CommonRequests.MAX_CODE);
     }
     String where = elsewhere.apply(code);
     return where == null ? null : "The event already has this code, " + where + ".";

@@ -6,7 +6,7 @@ import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.LAST_NAME;
 import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.MEMBER;
 import static io.seatkeeper.server.api.admin.lists.ImportColumnKind.NAME;
 
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.columns.CellWords;
 import java.util.EnumSet;
@@ -52,7 +52,7 @@ final class PlaceholderCells {
       return !isNameCase && !cell.equalsIgnoreCase("none");
     }
     return switch (kind) {
-      case CODE -> isRepeated || cell.length() < SaleRequests.MIN_CODE;
+      case CODE -> isRepeated || cell.length() < CommonRequests.MIN_CODE;
       case MEMBER -> true;
       case NAME -> isRepeated && !isNameCase && !columns.has(FIRST_NAME);
       case FIRST_NAME ->

@@ -10,8 +10,8 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMoves;
@@ -49,7 +49,7 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
   }
 
   void catchUp() {
-    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    ShardReads.catchUp(shards.shards(), CATCH_UP);
   }
 
   @Nullable ShardPlacementView placement(String group) {
@@ -74,7 +74,7 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
 
   /** A linearizable read of a group's record. */
   @Nullable CellMove latest(String group) {
-    CommandDispatcher.catchUp(List.of(catalogue()), CATCH_UP);
+    ShardReads.catchUp(List.of(catalogue()), CATCH_UP);
     return catalogue().read(view -> CellMove.readFrom(view, group));
   }
 
@@ -82,11 +82,10 @@ record MoveLog(ShardRouter shards, CellMoves moves) implements IdempotentCommand
   CellMove advance(@Nullable CellMove expected, CellMove next) throws InterruptedException {
     Command command =
         catalogue()
-            .read(
-                view ->
-                    Objects.equals(CellMove.readFrom(view, next.group()), expected)
-                        ? next.storeCommand(view)
-                        : null);
+            .read(view ->
+                Objects.equals(CellMove.readFrom(view, next.group()), expected)
+                    ? next.storeCommand(view)
+                    : null);
     if (command == null) {
       throw superseded();
     }

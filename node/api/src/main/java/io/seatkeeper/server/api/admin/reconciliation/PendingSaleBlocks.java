@@ -8,6 +8,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
@@ -37,7 +38,7 @@ public final class PendingSaleBlocks {
   /** A deleted event can be neither blocked nor unblocked, so both are done now. Idempotent. */
   public void afterUndelete(EventMetadata event) throws InterruptedException {
     if (restores.latest() != null) {
-      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP);
+      ShardReads.catchUp(List.of(catalogue), CATCH_UP);
     }
     List<LaterSale> pending =
         restores

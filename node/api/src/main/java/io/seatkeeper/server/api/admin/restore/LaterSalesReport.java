@@ -11,9 +11,9 @@ import io.seatkeeper.replication.backup.BackupSource;
 import io.seatkeeper.replication.personaldata.PersonalDataView;
 import io.seatkeeper.server.api.admin.restore.BackupEvents.LocatedEvent;
 import io.seatkeeper.server.api.admin.setup.RestoredConnections;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.method.OrderPayment;
@@ -133,7 +133,7 @@ public final class LaterSalesReport {
       table.cell("").cell("").cell("").cell("");
     } else {
       table
-          .amountCell(order.total(), PriceBodies.currencyDecimals(order.currency()))
+          .amountCell(order.total(), Currencies.decimals(order.currency()))
           .cell(order.currency())
           .cell(order.payment())
           .timeCell(order.openedWallMillis());
@@ -148,7 +148,7 @@ public final class LaterSalesReport {
     if (order == null) {
       table.cell("").cell("").cell("").endRow();
     } else {
-      int digits = PriceBodies.currencyDecimals(order.currency());
+      int digits = Currencies.decimals(order.currency());
       PaymentMethod method = OrderPayment.methodOf(order);
       table
           .amountCell(order.totalPaid(), digits)
@@ -183,7 +183,7 @@ public final class LaterSalesReport {
     if (recorded && refunded >= payment.refunded()) {
       return;
     }
-    int digits = PriceBodies.currencyDecimals(payment.currency());
+    int digits = Currencies.decimals(payment.currency());
     table
         .cell(payment.order().event())
         .cell(reference)

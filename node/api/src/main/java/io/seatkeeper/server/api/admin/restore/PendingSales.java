@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.admin.restore.RestoreBodies.SaleConflict;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
@@ -101,7 +102,7 @@ final class PendingSales {
   private ReconciliationResult decide(String workspace, ReconciliationRequest request)
       throws InterruptedException {
     if (restores.latest() != null) {
-      CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+      ShardReads.catchUp(shards.shards(), CATCH_UP);
     }
     String event = request.event();
     if (event != null
@@ -168,10 +169,9 @@ final class PendingSales {
     return Stream.of(EventChange.values())
         .filter(change -> change.apiName().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                Problems.invalidValue(
-                    "/changes", "Use date, venue, capacity, cancellation or deletion."));
+        .orElseThrow(() ->
+            Problems.invalidValue(
+                "/changes", "Use date, venue, capacity, cancellation or deletion."));
   }
 
   /** Returns the references both as typed and normalised. */

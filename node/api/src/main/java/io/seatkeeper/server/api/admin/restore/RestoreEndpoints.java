@@ -20,11 +20,11 @@ import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationReques
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.ReconciliationResult;
 import io.seatkeeper.server.api.admin.restore.RestoreBodies.RestoreStatus;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterOrder;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -138,7 +138,7 @@ final class RestoreEndpoints {
         LaterPlace.labels(sale.places(), place -> place.before() - place.after()),
         order == null ? null : order.total(),
         order == null ? null : order.currency(),
-        order == null ? null : PriceBodies.currencyDecimals(order.currency()));
+        order == null ? null : Currencies.decimals(order.currency()));
   }
 
   private ApiResponse reconcile(Exchange exchange) throws InterruptedException {

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.runs;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -80,8 +80,7 @@ public final class RunBodies {
       @ApiDoc("The currency's number of decimal places.") int currencyDigits,
       @ApiDoc("In minor units.") long amount) {
     static PaidAmount of(Map.Entry<String, Long> total) {
-      return new PaidAmount(
-          total.getKey(), PriceBodies.currencyDecimals(total.getKey()), total.getValue());
+      return new PaidAmount(total.getKey(), Currencies.decimals(total.getKey()), total.getValue());
     }
   }
 
@@ -99,7 +98,7 @@ public final class RunBodies {
           ? null
           : new PriceRange(
               prices.currency(),
-              PriceBodies.currencyDecimals(prices.currency()),
+              Currencies.decimals(prices.currency()),
               amounts.getMin(),
               amounts.getMax());
     }

@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.admin.runs.RunBodies.RunOpening;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Rescheduling;
 import io.seatkeeper.server.api.inventory.shows.RunSchedule;
@@ -105,7 +106,7 @@ final class RunEndpoints {
     RunChange body = exchange.body(RunChange.class);
     EventMetadata event = events.find(exchange);
     // It was probably just saved, perhaps through another node.
-    CommandDispatcher.catchUp(List.of(shards.catalogue(), event.shard()), CATCH_UP);
+    ShardReads.catchUp(List.of(shards.catalogue(), event.shard()), CATCH_UP);
     DateSettings source = store.read(event);
     Set<RunSetting> settings =
         body.settings().stream().map(RunSetting::parse).collect(Collectors.toSet());
@@ -176,7 +177,7 @@ final class RunEndpoints {
       EventMetadata date = events.find(scope, key);
       String outcome = dates.lockOf(date);
       if (outcome == null) {
-        CommandDispatcher.catchUp(List.of(date.shard()), CATCH_UP);
+        ShardReads.catchUp(List.of(date.shard()), CATCH_UP);
         outcome = change.apply(date, changed) ? "changed" : "unchanged";
       }
       return new DateOutcome(key, outcome, RunSetting.apiNames(changed), null, null, null);

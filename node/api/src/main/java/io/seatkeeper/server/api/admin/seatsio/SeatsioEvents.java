@@ -12,9 +12,9 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
@@ -134,7 +134,7 @@ public final class SeatsioEvents {
 
   /** These clients send no causal token, and expect to read what they wrote at another node. */
   static void catchUp(Shard shard) {
-    CommandDispatcher.catchUp(List.of(shard), CATCH_UP);
+    ShardReads.catchUp(List.of(shard), CATCH_UP);
   }
 
   /**
@@ -241,10 +241,9 @@ public final class SeatsioEvents {
     Optional<T> read =
         metadata
             .shard()
-            .read(
-                view ->
-                    Optional.ofNullable(view.event(metadata.number()))
-                        .map(seen -> reader.apply(view, seen)));
+            .read(view ->
+                Optional.ofNullable(view.event(metadata.number()))
+                    .map(seen -> reader.apply(view, seen)));
     return read.orElseThrow(
         () -> Problem.of(Rejection.GROUP_MOVED, metadata.group()).toException());
   }

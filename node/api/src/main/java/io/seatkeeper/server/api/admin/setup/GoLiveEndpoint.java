@@ -17,11 +17,11 @@ import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.cells.GlobalWorkspaces;
 import io.seatkeeper.server.api.admin.idempotency.RequestRandomness;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.RealStart;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.RealWorkspace;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.KeyReplacementSteps;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
@@ -230,16 +230,15 @@ public final class GoLiveEndpoint {
       submit(catalogue, create);
     }
     List<WorkspaceKey> wanted = new ArrayList<>(find(live).keys());
-    wanted.removeIf(
-        key ->
-            key.name().equals("secret")
-                || key.name().equals("public")
-                || GlobalWorkspaces.isStandIn(key));
+    wanted.removeIf(key ->
+        key.name().equals("secret")
+            || key.name().equals("public")
+            || KeyReplacementSteps.isStandIn(key));
     wanted.add(new WorkspaceKey("secret", true, create.secretKeyHash(), 0));
     wanted.add(new WorkspaceKey("public", false, create.publicKeyHash(), 0));
-    for (Command step = GlobalWorkspaces.nextStep(find(live), wanted);
+    for (Command step = KeyReplacementSteps.nextStep(find(live), wanted);
         step != null;
-        step = GlobalWorkspaces.nextStep(find(live), wanted)) {
+        step = KeyReplacementSteps.nextStep(find(live), wanted)) {
       submit(catalogue, step);
     }
     NewWorkspace.storeKeys(keyring, live, time.millis(), each -> submit(catalogue, each));

@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -61,20 +62,18 @@ final class GoLiveEventMover {
 
   /** Another node may have done part of the move. */
   void catchUp() {
-    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    ShardReads.catchUp(shards.shards(), CATCH_UP);
   }
 
   List<Integer> eventNumbers(String test) {
     return shards.eventShards().stream()
-        .flatMap(
-            shard ->
-                shard
-                    .read(
-                        view ->
-                            view.events(test).stream()
-                                .map(event -> Map.entry(event.key(), event.event()))
-                                .toList())
-                    .stream())
+        .flatMap(shard ->
+            shard
+                .read(view ->
+                    view.events(test).stream()
+                        .map(event -> Map.entry(event.key(), event.event()))
+                        .toList())
+                .stream())
         .filter(event -> shards.hasEvent(event.getKey()))
         .map(Map.Entry::getValue)
         .distinct()

@@ -9,7 +9,7 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.TestMail;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.TestPayment;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.Tried;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -113,7 +113,7 @@ final class MailAndStripeProbe {
               ProblemCode.NO_PAYMENT_PROVIDER, "No card keys are configured. Add them first.")
           .toException();
     }
-    if (PriceBodies.currencyDecimals(wanted.currency()) < 0) {
+    if (Currencies.decimals(wanted.currency()) < 0) {
       throw Problems.invalidValue(
           "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }

@@ -4,7 +4,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
@@ -56,9 +56,8 @@ public record LoginThrottle(
 
   /** Guesses of the old password say nothing about the new one. */
   void reset(String source) throws InterruptedException {
-    update(
-        attempts ->
-            new LoginAttempts(attempts.trusted(), List.of()).afterSuccess(source, time.millis()));
+    update(attempts ->
+        new LoginAttempts(attempts.trusted(), List.of()).afterSuccess(source, time.millis()));
   }
 
   private void update(UnaryOperator<LoginAttempts> change) throws InterruptedException {
@@ -69,7 +68,7 @@ public record LoginThrottle(
       long revision = record == null ? 0 : record.revision();
       long ends = time.millis() + RETENTION.toMillis();
       if (after.equals(before)
-          || OrderOperations.tryRun(
+          || CommandDispatcher.tryRun(
               () -> personalData.store(workspace, KIND, key, revision, ends, after),
               Rejection.PAPER_CHANGED)) {
         return;

@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.admin.staff;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.Credential;
 import io.seatkeeper.server.auth.FailedAttemptLimiter;
@@ -161,7 +161,7 @@ public final class StaffLogin {
 
   /** Returns false if the account has changed since it was read. */
   private boolean tryCode(StoredAccount stored, @Nullable String code) throws InterruptedException {
-    return OrderOperations.tryRun(
+    return CommandDispatcher.tryRun(
         () -> {
           requireSecondFactor(stored, code);
           return stored;

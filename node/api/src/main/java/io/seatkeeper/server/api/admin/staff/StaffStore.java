@@ -10,9 +10,9 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.setup.GoLiveEndpoint;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.StaffGrants;
 import io.seatkeeper.server.auth.WorkspaceKeys;
@@ -204,7 +204,7 @@ public final class StaffStore {
       long revision = grants.get(workspace, StaffGrants.NAME).revision();
       personalData.catchUp(workspace);
       stored =
-          OrderOperations.tryRun(
+          CommandDispatcher.tryRun(
               () -> grants.store(workspace, StaffGrants.NAME, revision, expectedGrants()),
               Rejection.PAPER_CHANGED);
     }

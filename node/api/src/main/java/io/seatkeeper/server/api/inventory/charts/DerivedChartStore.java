@@ -14,6 +14,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.Cells;
@@ -132,7 +133,7 @@ final class DerivedChartStore {
     String workspace = request.workspace;
     String chart = request.chart;
     Venue venue = VenueCodec.decode(request.venue.toBytes());
-    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     while (true) {
       ChartView latest = require(workspace, chart, 0);
       int version = latest.version() + 2;

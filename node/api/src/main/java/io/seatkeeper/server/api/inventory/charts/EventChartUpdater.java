@@ -16,6 +16,7 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemException;
@@ -100,12 +101,11 @@ public final class EventChartUpdater {
     ReentrantLock lock = locks.get(metadata.number() % locks.size());
     lock.lockInterruptibly();
     try {
-      CommandDispatcher.catchUp(List.of(shards.catalogue(), metadata.shard()), CATCH_UP);
+      ShardReads.catchUp(List.of(shards.catalogue(), metadata.shard()), CATCH_UP);
       return change.apply(
-          metadata.read(
-              (_, event) ->
-                  new ChartView(
-                      event.workspace(), event.chart(), event.chartVersion(), event.venue())));
+          metadata.read((_, event) ->
+              new ChartView(
+                  event.workspace(), event.chart(), event.chartVersion(), event.venue())));
     } finally {
       lock.unlock();
     }

@@ -24,11 +24,10 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.telemetry.CurrentTrace;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends commands to their shard, and turns replies into responses or problems. */
@@ -123,26 +122,24 @@ public final class CommandDispatcher {
                 submission.exchange().trace(),
                 AbandonedHolds.cancellationCheck(submission.exchange(), shard, request),
                 submission.exchange().loop())
-            .whenComplete(
-                (reply, failure) -> {
-                  if (reply != null && isMoving(reply) && submission.mayWait(time.nanos())) {
-                    PeriodicTask.after(time, RETRY_MILLIS, () -> resubmitAfterMove(submission));
-                    return;
-                  }
-                  metrics.recordOutcome(shard, request, reply, failure, sentNanos);
-                  metrics.countSaleAttempt(submission.targets(), request.command(), reply);
-                  submission
-                      .exchange()
-                      .loop()
-                      .post(
-                          () ->
-                              respond(
-                                  submission.exchange(),
-                                  submission.targets(),
-                                  reply,
-                                  failure,
-                                  submission.toResponse()));
-                });
+            .whenComplete((reply, failure) -> {
+              if (reply != null && isMoving(reply) && submission.mayWait(time.nanos())) {
+                PeriodicTask.after(time, RETRY_MILLIS, () -> resubmitAfterMove(submission));
+                return;
+              }
+              metrics.recordOutcome(shard, request, reply, failure, sentNanos);
+              metrics.countSaleAttempt(submission.targets(), request.command(), reply);
+              submission
+                  .exchange()
+                  .loop()
+                  .post(() ->
+                      respond(
+                          submission.exchange(),
+                          submission.targets(),
+                          reply,
+                          failure,
+                          submission.toResponse()));
+            });
   }
 
   /** Looks the events up again, and resubmits once they are no longer frozen. */
@@ -213,11 +210,10 @@ public final class CommandDispatcher {
   /** Submits within {@link #retryWhileMoving}, looking the event up for each attempt. */
   public Reply submit(EventMetadata event, Function<EventMetadata, Request> request)
       throws InterruptedException {
-    return retryWhileMoving(
-        () -> {
-          EventMetadata current = events.find(WorkspaceScope.of(event), event.key());
-          return submit(current, request.apply(current));
-        });
+    return retryWhileMoving(() -> {
+      EventMetadata current = events.find(WorkspaceScope.of(event), event.key());
+      return submit(current, request.apply(current));
+    });
   }
 
   /** The blocking form of {@link #submitAsync}. The reply may be a rejection. */
@@ -318,22 +314,6 @@ public final class CommandDispatcher {
     }
   }
 
-  /**
-   * Waits until this node has applied all that the shards' leaders have. Not for event loops.
-   *
-   * @throws ProblemException when a shard does not answer within the time
-   */
-  public static void catchUp(List<Shard> shards, Duration within) {
-    try {
-      shards.stream()
-          .map(shard -> shard.awaitLatest(within))
-          .toList()
-          .forEach(CompletableFuture::join);
-    } catch (CompletionException e) {
-      throw Problems.of(e).toException();
-    }
-  }
-
   /** Guarantees read-your-writes on this node. */
   private static void awaitLocalApply(Shard shard, Reply reply) throws InterruptedException {
     try {
@@ -389,5 +369,19 @@ public final class CommandDispatcher {
       }
     }
     return Problem.of(refused);
+  }
+
+  /** Runs an operation; returns false if it fails with one of the tolerated rejections. */
+  public static boolean tryRun(Attempt<?> operation, Rejection... tolerated)
+      throws InterruptedException {
+    try {
+      operation.run();
+      return true;
+    } catch (ProblemException rejected) {
+      if (Stream.of(tolerated).noneMatch(rejected.problem()::is)) {
+        throw rejected;
+      }
+      return false;
+    }
   }
 }

@@ -16,6 +16,8 @@ public final class CommonRequests {
   public static final int MAX_ORDER = 64;
   public static final int MAX_CHANNEL = 64;
   public static final int MAX_STATUS = 32;
+  public static final int MIN_CODE = 4;
+  public static final int MAX_CODE = 64;
 
   public static final String PRESALE_CODE = "A presale code, for use with the public key.";
   public static final String OBJECTS = "The objects, at most 100 per request.";

@@ -94,7 +94,7 @@ public final class EventHomes {
    */
   public int findForForwarded(List<String> keys) throws InterruptedException {
     if (findCommon(keys) != cells.directory().self()) {
-      CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+      ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     }
     return findCommon(keys);
   }
@@ -165,7 +165,7 @@ public final class EventHomes {
 
   /** A group's cell according to the catalogue's leader, or null if it knows none. */
   public @Nullable Integer findLatest(String group) {
-    CommandDispatcher.catchUp(List.of(shards.catalogue()), CATCH_UP);
+    ShardReads.catchUp(List.of(shards.catalogue()), CATCH_UP);
     return findStored(group);
   }
 

@@ -8,6 +8,8 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import io.seatkeeper.core.order.PromoCodeUsage;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.export.CsvTable;
@@ -15,14 +17,12 @@ import io.seatkeeper.server.api.inventory.export.XlsxTable;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptCode;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.Code;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeList;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.Codes;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.NewCodeList;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.auth.SignedPromoCodes;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -106,10 +106,9 @@ public final class PromoCodeEndpoints {
         Route.read(LIST + "/codes.xlsx", EVENT, SECRET)
             .allowing(BOX_OFFICE)
             .returning(200, Content.XLSX)
-            .handle(
-                exchange ->
-                    export.exportList(
-                        exchange, findEvent(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
+            .handle(exchange ->
+                export.exportList(
+                    exchange, findEvent(exchange), new XlsxTable("Codes", ZoneOffset.UTC))));
   }
 
   private EventMetadata findEvent(Exchange exchange) {
@@ -128,13 +127,13 @@ public final class PromoCodeEndpoints {
     EventMetadata metadata = findEvent(exchange);
     String text = exchange.param("code").strip();
     String plain = EventPromoCodes.normalise(text);
-    if (plain.length() < SaleRequests.MIN_CODE || text.length() > SaleRequests.MAX_CODE) {
+    if (plain.length() < CommonRequests.MIN_CODE || text.length() > CommonRequests.MAX_CODE) {
       throw Problem.of(
               ProblemCode.VALUE_INVALID,
               "A promo code must have "
-                  + SaleRequests.MIN_CODE
+                  + CommonRequests.MIN_CODE
                   + " to "
-                  + SaleRequests.MAX_CODE
+                  + CommonRequests.MAX_CODE
                   + " characters, not counting spaces and hyphens.")
           .withField("code")
           .toException();
@@ -315,19 +314,17 @@ public final class PromoCodeEndpoints {
         200,
         new Codes(
             kept.codes().stream()
-                .map(
-                    code ->
-                        describe(
-                            code,
-                            ofCodes.getOrDefault(
-                                code.code(), new PromoCodeUsage(code.code(), 0, 0)),
-                            PromoCodeExport.linkWithCode(exchange, metadata, code.code())))
+                .map(code ->
+                    describe(
+                        code,
+                        ofCodes.getOrDefault(code.code(), new PromoCodeUsage(code.code(), 0, 0)),
+                        PromoCodeExport.linkWithCode(exchange, metadata, code.code())))
                 .toList(),
             kept.lists().stream()
                 .map(list -> describe(metadata, list, ofLists.getOrDefault(list.list(), List.of())))
                 .toList(),
             seen.prices().currency(),
-            PriceBodies.currencyDecimals(seen.prices().currency())));
+            Currencies.decimals(seen.prices().currency())));
   }
 
   private static Code describe(KeptCode code, PromoCodeUsage use, String url) {

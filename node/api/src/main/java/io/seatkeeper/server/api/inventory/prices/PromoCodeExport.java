@@ -2,12 +2,12 @@ package io.seatkeeper.server.api.inventory.prices;
 
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.order.PromoCodeUsage;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.KeptList;
 import io.seatkeeper.server.api.inventory.salesrules.ImportedCodes;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.auth.SignedPromoCodes;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -66,7 +66,7 @@ public final class PromoCodeExport {
   ApiResponse exportList(Exchange exchange, EventMetadata metadata, TableExport table) {
     KeptList list = requireList(store.get(metadata), exchange);
     UsageState seen = readUsage(metadata);
-    int digits = PriceBodies.currencyDecimals(seen.prices().currency());
+    int digits = Currencies.decimals(seen.prices().currency());
     Map<String, PromoCodeUsage> uses = new HashMap<>();
     seen.used().forEach(use -> uses.put(use.code(), use));
     Consumer<String> line =

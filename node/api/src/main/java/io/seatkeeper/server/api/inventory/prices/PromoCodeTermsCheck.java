@@ -4,13 +4,12 @@ import io.seatkeeper.core.command.OrderCode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.Price;
 import io.seatkeeper.core.command.Prices.TicketType;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.CodeMatch;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
-import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.payment.PaymentProvider;
 import io.seatkeeper.server.payment.Providers;
 import io.seatkeeper.server.problem.Problems;
@@ -35,7 +34,7 @@ final class PromoCodeTermsCheck {
    */
   void validate(EventMetadata metadata, CodeTerms terms, String place) {
     if (terms.percent() != null && terms.amount() != null) {
-      throw SaleRequestSupport.fieldConflict("percent", "amount");
+      throw Problems.fieldConflict("percent", "amount");
     }
     if (terms.unlockedTypes().isEmpty() && !terms.givesDiscount()) {
       throw Problems.invalidValue(
@@ -43,12 +42,11 @@ final class PromoCodeTermsCheck {
           "This promo code has no effect. Specify the ticket types that it unlocks, or a"
               + " discount.");
     }
-    long from =
-        terms.from() == null ? 0 : SaleScheduleBuilder.parseMillis(terms.from(), place + "/from");
+    long from = terms.from() == null ? 0 : ApiTimes.parseMillis(terms.from(), place + "/from");
     long until =
         terms.until() == null
             ? Long.MAX_VALUE
-            : SaleScheduleBuilder.parseMillis(terms.until(), place + "/until");
+            : ApiTimes.parseMillis(terms.until(), place + "/until");
     if (until <= from) {
       throw Problems.invalidValue(
           place + "/until", "The code's end time must be after its start time.");

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.problem.Problems;
@@ -33,15 +34,15 @@ public record PresaleCode(String hash, String legacyHash) {
     }
     String plain = typed.strip().toUpperCase(Locale.ROOT);
     String seen = NormalizedText.fold(typed);
-    if (plain.length() < SaleRequests.MIN_CODE
-        || plain.length() > SaleRequests.MAX_CODE
+    if (plain.length() < CommonRequests.MIN_CODE
+        || plain.length() > CommonRequests.MAX_CODE
         || seen.isEmpty()) {
       throw Problems.invalidValue(
           place,
           "A presale code must have "
-              + SaleRequests.MIN_CODE
+              + CommonRequests.MIN_CODE
               + " to "
-              + SaleRequests.MAX_CODE
+              + CommonRequests.MAX_CODE
               + " characters, not counting surrounding spaces.");
     }
     return new PresaleCode(sha256(seen), sha256(plain));

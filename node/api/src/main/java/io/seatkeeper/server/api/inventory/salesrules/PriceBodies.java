@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.salesrules.TierBodies.PriceTier;
 import io.seatkeeper.server.api.inventory.salesrules.TierBodies.TypeAvailability;
 import io.seatkeeper.server.json.ApiDoc;
@@ -96,12 +97,11 @@ public final class PriceBodies {
               shown.feePerOrder(),
               shown.ticketTypes(),
               shown.prices().stream()
-                  .map(
-                      price ->
-                          new Price(
-                              price.category(),
-                              price.ticketType(),
-                              reducing.discountedPrice(price.amount(), price.ticketType())))
+                  .map(price ->
+                      new Price(
+                          price.category(),
+                          price.ticketType(),
+                          reducing.discountedPrice(price.amount(), price.ticketType())))
                   .toList());
       return of(
           reduced,
@@ -127,7 +127,7 @@ public final class PriceBodies {
         @Nullable List<PriceOfTicket> fullPrices) {
       return new PriceList(
           prices.currency(),
-          currencyDecimals(prices.currency()),
+          Currencies.decimals(prices.currency()),
           prices.feePerTicket(),
           prices.feePerOrder(),
           types,
@@ -144,13 +144,12 @@ public final class PriceBodies {
 
     private static List<TypeOfTicket> describeTypes(Prices prices, List<String> hidden) {
       return prices.ticketTypes().stream()
-          .map(
-              type ->
-                  new TypeOfTicket(
-                      type.key(),
-                      type.name(),
-                      hidden.contains(type.key()) ? Boolean.TRUE : null,
-                      PriceTier.of(type.tier())))
+          .map(type ->
+              new TypeOfTicket(
+                  type.key(),
+                  type.name(),
+                  hidden.contains(type.key()) ? Boolean.TRUE : null,
+                  PriceTier.of(type.tier())))
           .toList();
     }
 
@@ -194,7 +193,7 @@ public final class PriceBodies {
      * @throws io.seatkeeper.server.problem.ProblemException if the currency is unsupported
      */
     public Prices toPrices(Prices current) {
-      if (!currency.isEmpty() && currencyDecimals(currency) < 0) {
+      if (!currency.isEmpty() && Currencies.decimals(currency) < 0) {
         throw Problems.invalidValue(
             "/currency",
             "Unsupported currency "
@@ -254,7 +253,8 @@ public final class PriceBodies {
     public static CurrencyList all() {
       return new CurrencyList(
           Currency.getAvailableCurrencies().stream()
-              .map(each -> new CurrencyDigits(each.getCurrencyCode(), currencyDecimals(each)))
+              .map(each ->
+                  new CurrencyDigits(each.getCurrencyCode(), each.getDefaultFractionDigits()))
               .filter(each -> each.currencyDigits() >= 0)
               .sorted(Comparator.comparing(CurrencyDigits::currency))
               .toList());
@@ -268,20 +268,4 @@ public final class PriceBodies {
       @ApiDoc("ISO 4217.") String currency,
       @ApiDoc("The currency's number of decimal places: with two, 6500 is 65.00.")
           int currencyDigits) {}
-
-  /** Returns a currency's decimal places; 0 for a free event, -1 if it is unsupported. */
-  public static int currencyDecimals(String currency) {
-    if (currency.isEmpty()) {
-      return 0;
-    }
-    try {
-      return currencyDecimals(Currency.getInstance(currency));
-    } catch (IllegalArgumentException e) {
-      return -1;
-    }
-  }
-
-  private static int currencyDecimals(Currency currency) {
-    return currency.getDefaultFractionDigits();
-  }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.inventory.salesrules;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -89,7 +90,7 @@ public final class PromoCodeRequests {
   @Json
   @ApiDoc
   public record TypedCode(
-      @ApiDoc(TYPED_CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE) String code) {}
+      @ApiDoc(TYPED_CODE) @FieldLimits(min = 1, max = CommonRequests.MAX_CODE) String code) {}
 
   /** A code of an event. */
   @Json

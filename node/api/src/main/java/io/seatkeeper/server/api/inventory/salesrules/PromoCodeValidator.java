@@ -11,6 +11,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes.CodeMatch;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeRequests.CodeTerms;
@@ -107,7 +108,7 @@ public final class PromoCodeValidator {
   }
 
   private static boolean isPresaleCode(EventMetadata event, String typed) {
-    return typed.strip().length() >= SaleRequests.MIN_CODE
+    return typed.strip().length() >= CommonRequests.MIN_CODE
         && isPresaleCode(event, PresaleCode.of(typed, "/code"));
   }
 
@@ -144,9 +145,8 @@ public final class PromoCodeValidator {
     CodeTerms terms = code.terms();
     int tickets =
         wanted.stream()
-            .filter(
-                ticket ->
-                    ticket.event() == event.number() && appliesToType(terms, ticket.ticketType()))
+            .filter(ticket ->
+                ticket.event() == event.number() && appliesToType(terms, ticket.ticketType()))
             .mapToInt(RequestedTicket::quantity)
             .sum();
     if (terms.mostTickets() != null && tickets > terms.mostTickets()) {
@@ -211,11 +211,10 @@ public final class PromoCodeValidator {
     String key =
         event
             .shard()
-            .read(
-                view -> {
-                  EventView seen = view.event(other);
-                  return seen == null ? "" : seen.key();
-                });
+            .read(view -> {
+              EventView seen = view.event(other);
+              return seen == null ? "" : seen.key();
+            });
     return store.get(event.workspace(), key).hidden();
   }
 

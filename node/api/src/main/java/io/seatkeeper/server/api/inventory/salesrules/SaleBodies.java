@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.state.EventSale;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.Json;
@@ -20,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The public status of an event's sale. Contains neither presale codes nor their hashes. */
 public final class SaleBodies {
-  /** The time zone of venues that name none. */
-  public static final String UTC = "UTC";
 
   private static final JsonType<Sale> SALE = Json.type(Sale.class);
   private static final int EXPECTED_BYTES = 512;
@@ -107,10 +106,6 @@ public final class SaleBodies {
     return wallMillis.getAsLong();
   }
 
-  public static String timeZone(SaleSchedule schedule) {
-    return schedule.timeZone().isEmpty() ? UTC : schedule.timeZone();
-  }
-
   private static Sale describeSale(EventSale sale, long now, List<String> notes) {
     SaleSchedule schedule = sale.schedule();
     long opensAt = sale.opensAtWallMillis();
@@ -119,7 +114,7 @@ public final class SaleBodies {
         sale.opened(),
         schedule.onSaleWallMillis() == 0 ? null : formatTime(schedule.onSaleWallMillis()),
         opensAt == Long.MAX_VALUE ? null : Math.max(0, opensAt - now),
-        timeZone(schedule),
+        ApiTimes.timeZoneOf(schedule),
         schedule.presales().stream().map(window -> describePresale(window, now)).toList(),
         formatTime(now),
         sale.stopped(),

@@ -10,8 +10,7 @@ import io.seatkeeper.server.api.inventory.context.PublicKeyRestrictions;
 import io.seatkeeper.server.api.inventory.context.RequestedObjects;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.Exchange;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +69,7 @@ public final class SaleRequestSupport {
     }
     if (every) {
       if (!named.isEmpty()) {
-        throw fieldConflict("channels", "ignoreChannels");
+        throw Problems.fieldConflict("channels", "ignoreChannels");
       }
       return ChannelAccess.EVERY;
     }
@@ -82,13 +81,5 @@ public final class SaleRequestSupport {
   /** The hold token that a request names; null when it names none. */
   public static @Nullable HoldToken optionalToken(Exchange exchange, @Nullable String text) {
     return text == null ? null : exchange.verifyHoldToken(text);
-  }
-
-  public static RuntimeException fieldConflict(String field, String other) {
-    return Problem.of(
-            ProblemCode.FIELDS_IN_CONFLICT,
-            "The fields " + field + " and " + other + " are mutually exclusive. Provide only one.")
-        .withPointer("/" + field)
-        .toException();
   }
 }

@@ -1,6 +1,8 @@
 package io.seatkeeper.server.api.inventory.salesrules;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
+import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import java.util.List;
@@ -8,9 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The request bodies that control when an event is on sale. */
 public final class SaleRequests {
-  public static final int MAX_TIME = 40;
-  public static final int MIN_CODE = 4;
-  public static final int MAX_CODE = 64;
 
   private SaleRequests() {}
 
@@ -19,7 +18,7 @@ public final class SaleRequests {
   @ApiDoc(value = "An on-sale time, presales, or both.", schemaName = "SaleSchedule")
   public record Schedule(
       @ApiDoc("When the general sale starts, in ISO 8601; null if no time is scheduled.")
-          @FieldLimits(min = 1, max = MAX_TIME)
+          @FieldLimits(min = 1, max = ApiTimes.MAX_TIME)
           @Nullable String onSaleAt,
       @ApiDoc("The venue's IANA time zone; defaults to UTC.") @FieldLimits(max = 64)
           @Nullable String timeZone,
@@ -39,11 +38,13 @@ public final class SaleRequests {
           @FieldLimits(max = 64)
           String channel,
       @ApiDoc("The code that buyers enter; defaults to the code of the channel's existing presale.")
-          @FieldLimits(min = MIN_CODE, max = MAX_CODE)
+          @FieldLimits(min = CommonRequests.MIN_CODE, max = CommonRequests.MAX_CODE)
           @Nullable String code,
-      @ApiDoc("When the presale starts, in ISO 8601.") @FieldLimits(min = 1, max = MAX_TIME)
+      @ApiDoc("When the presale starts, in ISO 8601.")
+          @FieldLimits(min = 1, max = ApiTimes.MAX_TIME)
           String from,
-      @ApiDoc("When the presale ends.") @FieldLimits(min = 1, max = MAX_TIME) String until) {}
+      @ApiDoc("When the presale ends.") @FieldLimits(min = 1, max = ApiTimes.MAX_TIME)
+          String until) {}
 
   /** A change of a sale's state. */
   @Json

@@ -4,6 +4,7 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -27,9 +28,9 @@ public final class TierBodies {
           @FieldLimits(min = 1, max = Limits.CHART_CAPACITY)
           @Nullable Integer quantity,
       @ApiDoc("When its sale starts, in ISO 8601 with an offset.")
-          @FieldLimits(min = 1, max = SaleRequests.MAX_TIME)
+          @FieldLimits(min = 1, max = ApiTimes.MAX_TIME)
           @Nullable String from,
-      @ApiDoc("When its sale ends.") @FieldLimits(min = 1, max = SaleRequests.MAX_TIME)
+      @ApiDoc("When its sale ends.") @FieldLimits(min = 1, max = ApiTimes.MAX_TIME)
           @Nullable String until,
       @ApiDoc("The key of an earlier ticket type that must first sell out or end.")
           @FieldLimits(min = 1, max = 64)
@@ -54,8 +55,8 @@ public final class TierBodies {
      * @param earlier the ticket types listed before its own
      */
     Tier toTier(String place, List<TicketType> earlier) {
-      long starts = from == null ? 0 : SaleScheduleBuilder.parseMillis(from, place + "/from");
-      long ends = until == null ? 0 : SaleScheduleBuilder.parseMillis(until, place + "/until");
+      long starts = from == null ? 0 : ApiTimes.parseMillis(from, place + "/from");
+      long ends = until == null ? 0 : ApiTimes.parseMillis(until, place + "/until");
       if (until != null && ends <= starts) {
         throw Problems.invalidValue(place + "/until", "A tier must end after it starts.");
       }
@@ -64,11 +65,10 @@ public final class TierBodies {
             earlier.stream()
                 .filter(type -> type.key().equals(after))
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        Problems.invalidValue(
-                            place + "/after",
-                            "A tier can only follow a ticket type that is listed before it."))
+                .orElseThrow(() ->
+                    Problems.invalidValue(
+                        place + "/after",
+                        "A tier can only follow a ticket type that is listed before it."))
                 .tier();
         if (before.quantity() == 0 && before.untilWallMillis() == 0) {
           throw Problems.invalidValue(

@@ -20,6 +20,7 @@ import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -82,7 +83,7 @@ public final class BookingEndpoints {
       PublicKeyRestrictions.checkBooking(exchange.credential(), token, body.buyer());
     }
     if (token != null && body.buyer() != null) {
-      throw SaleRequestSupport.fieldConflict("buyer", "holdToken");
+      throw Problems.fieldConflict("buyer", "holdToken");
     }
     if (body.buyer() != null) {
       PublicKeyRestrictions.checkBuyer(body.buyer());

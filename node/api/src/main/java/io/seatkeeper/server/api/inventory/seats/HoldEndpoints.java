@@ -11,7 +11,6 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.RequestedObjects;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.inventory.seats.SeatRequests.BestAvailable;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.Held;
 import io.seatkeeper.server.auth.HoldToken;
@@ -59,7 +58,7 @@ public final class HoldEndpoints {
     HoldToken token = exchange.verifyHoldToken(body.holdToken());
     BestAvailable best = body.bestAvailable();
     if (best != null && body.objects() != null) {
-      throw SaleRequestSupport.fieldConflict("objects", "bestAvailable");
+      throw Problems.fieldConflict("objects", "bestAvailable");
     } else if (best != null) {
       holdBestAvailable(exchange, token, best, body);
     } else if (body.objects() != null) {

@@ -17,6 +17,7 @@ import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ public final class ReleaseEndpoints {
       RequestedObjects requested) {
     HoldToken token = SaleRequestSupport.optionalToken(exchange, holdToken);
     if (token != null && order != null) {
-      throw SaleRequestSupport.fieldConflict("order", "holdToken");
+      throw Problems.fieldConflict("order", "holdToken");
     }
     if (!exchange.credential().secret()) {
       PublicKeyRestrictions.checkRelease(token);

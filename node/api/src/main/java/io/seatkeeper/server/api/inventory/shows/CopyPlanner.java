@@ -1,9 +1,9 @@
 package io.seatkeeper.server.api.inventory.shows;
 
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Copies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.CopyDate;
 import io.seatkeeper.server.problem.Problems;
@@ -55,8 +55,7 @@ public record CopyPlanner(EventDirectory events, EventDetailsStore eventDetails,
       int position = plan.size();
       String field = "/dates/" + position;
       Instant starts =
-          Instant.ofEpochMilli(
-              SaleScheduleBuilder.parseMillis(date.startsAt(), field + "/startsAt"));
+          Instant.ofEpochMilli(ApiTimes.parseMillis(date.startsAt(), field + "/startsAt"));
       Predicate<String> isEarlier =
           key -> {
             EventMetadata found = events.findOrNull(WorkspaceScope.of(workspace), key);

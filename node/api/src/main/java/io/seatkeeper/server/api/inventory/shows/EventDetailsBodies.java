@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The request and response bodies of event details. */
 public final class EventDetailsBodies {
-  static final int MAX_TIME = SaleRequests.MAX_TIME;
+  static final int MAX_TIME = ApiTimes.MAX_TIME;
   public static final int MAX_LINE = 200;
   public static final int MAX_NOTES = 1000;
   public static final int MAX_URL = 500;

@@ -1,8 +1,7 @@
 package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Prices;
-import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
-import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.ticketing.run.EventSpan;
 import java.time.DateTimeException;
@@ -44,8 +43,8 @@ public record ShowTimeParser(
         parseInstant(show.doorsAt(), "/doorsAt"),
         parseInstant(show.saleEndsAt(), "/saleEndsAt"),
         ZoneId.of(
-            SaleScheduleBuilder.parseTimeZone(show.timeZone()).isEmpty()
-                ? SaleBodies.UTC
+            ApiTimes.parseTimeZone(show.timeZone()).isEmpty()
+                ? ApiTimes.UTC
                 : String.valueOf(show.timeZone())));
   }
 
@@ -58,7 +57,7 @@ public record ShowTimeParser(
   }
 
   private static @Nullable Instant parseInstant(@Nullable String time, String place) {
-    return time == null ? null : Instant.ofEpochMilli(SaleScheduleBuilder.parseMillis(time, place));
+    return time == null ? null : Instant.ofEpochMilli(ApiTimes.parseMillis(time, place));
   }
 
   /** Shifts all times to a new start, keeping their distances in the venue's local time. */

@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellCall.Empty;
@@ -86,7 +86,7 @@ final class ExportCursors<T> {
     if (cursors.size() >= MAX_OPEN) {
       throw Problems.overloaded(2).toException();
     }
-    CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+    ShardReads.catchUp(shards.shards(), CATCH_UP);
     Set<PlacementGroupView> moves = movedGroups();
     RowBatches<T> rows = source.open(request.workspace, request.filter);
     Cursor cursor = new Cursor(rows.batches(), moves);

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.baskets;
 
-import static io.seatkeeper.server.api.shop.orders.OrderOperations.tryRun;
+import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.tryRun;
 
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;

@@ -10,10 +10,10 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.HoldTokenState;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.shop.baskets.BasketBodies.BasketTicket;
 import io.seatkeeper.server.api.shop.baskets.BasketBodies.NewBasket;
@@ -60,7 +60,7 @@ record LocalBasketOrders(
 
   Found find(Query query) throws InterruptedException {
     if (query.catchUp()) {
-      CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
+      ShardReads.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
     }
     Requester requester = query.requester();
     List<Member> members = new ArrayList<>();
@@ -157,34 +157,29 @@ record LocalBasketOrders(
             opening.token(), resolved.items, null, null, false, false, body.payMillis(), note);
     return opening
         .requester()
-        .call(
-            () -> {
-              opener.openAsOrganiser(
-                  resolved.event,
-                  spec,
-                  opening.key().toRequestKey(),
-                  opening.seed().toRequestKey());
-              return new Empty();
-            });
+        .call(() -> {
+          opener.openAsOrganiser(
+              resolved.event, spec, opening.key().toRequestKey(), opening.seed().toRequestKey());
+          return new Empty();
+        });
   }
 
   Empty apply(Change change) throws InterruptedException {
     LoadedOrder order = load(change);
     return change
         .requester()
-        .call(
-            () -> {
-              switch (change.action()) {
-                case CONFIRM ->
-                    operations.confirm(order, order.order().isFree() ? "" : change.payment(), null);
-                case CAPTURE -> operations.capture(order, change.payment(), 0, null);
-                case ROLL_BACK -> rollBack(orders.findLatest(order.event(), change.order()));
-                case CANCEL -> operations.cancel(order, null);
-                case REFUND ->
-                    operations.refund(order, change.refund(), change.payment(), 0, keyOf(change));
-              }
-              return new Empty();
-            });
+        .call(() -> {
+          switch (change.action()) {
+            case CONFIRM ->
+                operations.confirm(order, order.order().isFree() ? "" : change.payment(), null);
+            case CAPTURE -> operations.capture(order, change.payment(), 0, null);
+            case ROLL_BACK -> rollBack(orders.findLatest(order.event(), change.order()));
+            case CANCEL -> operations.cancel(order, null);
+            case REFUND ->
+                operations.refund(order, change.refund(), change.payment(), 0, keyOf(change));
+          }
+          return new Empty();
+        });
   }
 
   private void rollBack(LoadedOrder found) throws InterruptedException {

@@ -24,8 +24,6 @@ import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderBodies;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.Credential;
@@ -153,7 +151,7 @@ public final class BuyerEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    String order = OrderEndpoints.pathReference(exchange);
+    String order = OrderAccess.pathReference(exchange);
     return ApiResponse.json(
         200, readBuyer(exchange, authoriseAndLocate(exchange, order, exchange.linkKey()), order));
   }
@@ -194,7 +192,7 @@ public final class BuyerEndpoints {
 
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     NewBuyer body = exchange.body(NewBuyer.class);
-    String order = OrderEndpoints.pathReference(exchange);
+    String order = OrderAccess.pathReference(exchange);
     EventMetadata event = orders.findEvent(exchange, order);
     orderAccess.authorise(event, order, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
@@ -214,7 +212,7 @@ public final class BuyerEndpoints {
       throws InterruptedException {
     // The outbox records each email in the buyer's record, which can change after it was read.
     for (int attempt = 1; attempt < MAX_ATTEMPTS; attempt++) {
-      if (OrderOperations.tryRun(
+      if (CommandDispatcher.tryRun(
           () -> save(exchange, body, event, order), Rejection.PAPER_CHANGED)) {
         return;
       }
@@ -303,7 +301,7 @@ public final class BuyerEndpoints {
   }
 
   private ApiResponse eraseBuyer(Exchange exchange) throws InterruptedException {
-    String order = OrderEndpoints.pathReference(exchange);
+    String order = OrderAccess.pathReference(exchange);
     BuyerLocation location = authoriseAndLocate(exchange, order, null);
     if (!isStored(location, order)) {
       orders.find(WorkspaceScope.of(location.workspace), location.event, order);
@@ -338,11 +336,10 @@ public final class BuyerEndpoints {
     List<KeptBuyer> items =
         found.stream()
             .limit(MAX_FOUND)
-            .map(
-                match ->
-                    match.recipient()
-                        ? toRecipientBody(match.person())
-                        : toBuyerBody(exchange.credential().workspace(), match.person(), true))
+            .map(match ->
+                match.recipient()
+                    ? toRecipientBody(match.person())
+                    : toBuyerBody(exchange.credential().workspace(), match.person(), true))
             .distinct()
             .toList();
     FoundBuyers buyers = new FoundBuyers(items, found.size() > MAX_FOUND ? true : null);

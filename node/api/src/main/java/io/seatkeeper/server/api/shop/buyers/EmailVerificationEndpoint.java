@@ -6,7 +6,7 @@ import static io.seatkeeper.server.route.RouteScope.ORDER;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -44,7 +44,7 @@ public final class EmailVerificationEndpoint {
 
   private ApiResponse confirm(Exchange exchange) throws InterruptedException {
     String code = exchange.body(Confirmation.class).code();
-    String order = OrderEndpoints.pathReference(exchange);
+    String order = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orders.findEvent(exchange, order);
     boolean done = false;
     while (!done) {

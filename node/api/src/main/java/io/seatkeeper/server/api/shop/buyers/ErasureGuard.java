@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.buyers;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.cell.CellCall;
@@ -92,7 +92,7 @@ final class ErasureGuard {
     if (seen == null) {
       return null;
     }
-    CommandDispatcher.catchUp(List.of(seen.event().shard()), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(List.of(seen.event().shard()), CATCH_UP_TIMEOUT);
     LoadedOrder latest = orders.findIfReadable(workspace, event, reference);
     return (latest == null ? seen : latest).order();
   }

@@ -6,7 +6,7 @@ import static io.seatkeeper.server.route.RouteScope.ORDER;
 
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
@@ -22,7 +22,7 @@ record ReissueEndpoint(OrderService orders, OrderReissuer reissuer) {
   }
 
   private ApiResponse reissue(Exchange exchange) throws InterruptedException {
-    String order = OrderEndpoints.pathReference(exchange);
+    String order = OrderAccess.pathReference(exchange);
     EventMetadata event = orders.findEvent(exchange, order);
     CommandDispatcher.noteShard(exchange, event.shard());
     reissuer.reissue(orders.findLatest(event, order));

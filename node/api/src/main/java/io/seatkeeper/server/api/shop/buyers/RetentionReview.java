@@ -11,11 +11,11 @@ import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.index.OrderIndex.LocatedOrder;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -111,7 +111,7 @@ final class RetentionReview {
     for (List<PersonalDataRecord> batch :
         due.values().stream().gather(Gatherers.windowFixed(ORDERS_PER_ENTRY)).toList()) {
       // An outdated order might hide a refund.
-      CommandDispatcher.catchUp(shards.shards(), CATCH_UP);
+      ShardReads.catchUp(shards.shards(), CATCH_UP);
       List<PersonalDataChange> changes = new ArrayList<>();
       for (PersonalDataRecord record : batch) {
         // An order that cannot be read now, as in a damaged archive, holds up no other.
@@ -119,7 +119,7 @@ final class RetentionReview {
             "retention-review", () -> changes.addAll(review(DueOrder.of(record))));
       }
       // If a record was changed meanwhile, the next round reviews the batch again.
-      OrderOperations.tryRun(() -> personalData.apply(changes), Rejection.PAPER_CHANGED);
+      CommandDispatcher.tryRun(() -> personalData.apply(changes), Rejection.PAPER_CHANGED);
     }
   }
 
@@ -150,10 +150,9 @@ final class RetentionReview {
     }
     return Stream.concat(
             Stream.concat(records.stream(), purchasesOf(due, records.getFirst()).stream())
-                .map(
-                    record ->
-                        PersonalDataChange.erase(
-                            due.workspace, record.kind(), record.key(), record.revision())),
+                .map(record ->
+                    PersonalDataChange.erase(
+                        due.workspace, record.kind(), record.key(), record.revision())),
             invoices.keepAmong(records).stream())
         .toList();
   }

@@ -8,9 +8,9 @@ import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.DeletedEvents;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangePage;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.ChangeFeedCursor.Position;
@@ -186,7 +186,7 @@ final class ChangeFeed implements MoveParticipant {
       return true;
     }
     // This node may not have caught up with the other shard yet.
-    CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
     return owed.getAsBoolean();
   }
 

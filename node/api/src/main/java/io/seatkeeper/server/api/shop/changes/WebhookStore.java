@@ -6,12 +6,12 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.changes.WebhookProgress.Parcel;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.auth.Hmac;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellCall.Empty;
@@ -188,7 +188,7 @@ public final class WebhookStore {
     }
     Hook paused = new Hook(hook.url, hook.types, hook.events, true, hook.salt, hook.previous);
     var _ =
-        OrderOperations.tryRun(
+        CommandDispatcher.tryRun(
             () -> hooks.store(kept.workspace(), kept.name(), kept.revision(), paused),
             Rejection.PAPER_CHANGED);
     return new Empty();

@@ -7,9 +7,9 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.cell.MoveParticipant;
@@ -70,11 +70,10 @@ public final class AddressLimit implements MoveParticipant {
     int orderedIn(OrderView order) {
       return order.lines().stream()
           .filter(line -> line.event() == number)
-          .mapToInt(
-              line ->
-                  venue.areaOf(line.object()) < 0
-                      ? venue.object(line.object()).capacity()
-                      : line.quantity())
+          .mapToInt(line ->
+              venue.areaOf(line.object()) < 0
+                  ? venue.object(line.object()).capacity()
+                  : line.quantity())
           .sum();
     }
   }
@@ -94,10 +93,9 @@ public final class AddressLimit implements MoveParticipant {
     return events.stream()
         .flatMap(number -> Stream.ofNullable(view.event(number)))
         .filter(event -> event.settings().purchaseLimit() > 0)
-        .map(
-            event ->
-                new LimitedEvent(
-                    event.event(), event.key(), event.settings().purchaseLimit(), event.venue()))
+        .map(event ->
+            new LimitedEvent(
+                event.event(), event.key(), event.settings().purchaseLimit(), event.venue()))
         .toList();
   }
 
@@ -120,7 +118,7 @@ public final class AddressLimit implements MoveParticipant {
         requireWithin(order, event, records);
       }
       String key = own == null ? recordKey(prefix, nextNumber(prefix, records)) : own.key();
-      if (OrderOperations.tryRun(
+      if (CommandDispatcher.tryRun(
           () ->
               personalData.store(
                   workspace, KIND, key, own == null ? 0 : own.revision(), ends, purchase),
@@ -157,7 +155,7 @@ public final class AddressLimit implements MoveParticipant {
   void countMissing(EventMetadata near, LimitedEvent event, List<OrderView> wanted)
       throws InterruptedException {
     for (List<OrderView> batch : wanted.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-      while (!OrderOperations.tryRun(
+      while (!CommandDispatcher.tryRun(
           () -> personalData.apply(missingRecords(near, event, batch)), Rejection.PAPER_CHANGED)) {
         personalData.catchUp(near.workspace());
       }
@@ -283,10 +281,9 @@ public final class AddressLimit implements MoveParticipant {
   /** A restore can remove an order. */
   private int totalQuantity(List<PersonalDataRecord> records, LimitedEvent event) {
     return records.stream()
-        .flatMap(
-            record ->
-                Stream.ofNullable(
-                    orders.findOrNull(record.workspace(), event.key, orderReference(record))))
+        .flatMap(record ->
+            Stream.ofNullable(
+                orders.findOrNull(record.workspace(), event.key, orderReference(record))))
         .mapToInt(found -> event.quantityIn(found.order()))
         .sum();
   }

@@ -6,6 +6,7 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -16,7 +17,6 @@ import io.seatkeeper.server.api.inventory.export.StreamedRows;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.XlsxTable;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
@@ -161,13 +161,12 @@ final class AttendeeEndpoints {
                   LinkedHashMap::new,
                   Collectors.toList()))
           .values()
-          .forEach(
-              same ->
-                  writeRow(
-                      order,
-                      buyer,
-                      same.getFirst().line().withQuantity(same.size()),
-                      same.getFirst().transferred() ? same.getFirst() : null));
+          .forEach(same ->
+              writeRow(
+                  order,
+                  buyer,
+                  same.getFirst().line().withQuantity(same.size()),
+                  same.getFirst().transferred() ? same.getFirst() : null));
     }
 
     /**
@@ -193,7 +192,7 @@ final class AttendeeEndpoints {
           .cell(line.ticketTypeName())
           .cell(line.displayedLabel())
           .cell(line.quantity())
-          .amountCell(line.price() + line.fee(), PriceBodies.currencyDecimals(order.currency()))
+          .amountCell(line.price() + line.fee(), Currencies.decimals(order.currency()))
           .cell(order.currency())
           .timeCell(order.openedWallMillis())
           .cell(buyer == null ? "" : buyer.language());

@@ -10,11 +10,11 @@ import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.lifecycle.Location;
@@ -188,7 +188,7 @@ public final class MarketingConsents {
     for (List<List<PersonalDataChange>> batch :
         changes.stream().gather(Gatherers.windowFixed(100)).toList()) {
       // If one was withdrawn meanwhile, the next round confirms the others.
-      OrderOperations.tryRun(
+      CommandDispatcher.tryRun(
           () -> personalData.apply(batch.stream().flatMap(List::stream).toList()),
           Rejection.PAPER_CHANGED);
     }

@@ -6,7 +6,6 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
@@ -79,7 +78,7 @@ public final class OrderAddressQuota {
       }
       UsedAddresses next = new UsedAddresses(Math.max(0, used + addresses));
       long revision = record == null ? 0 : record.revision();
-      if (OrderOperations.tryRun(
+      if (CommandDispatcher.tryRun(
           () -> personalData.store(workspace, KIND, key, revision, ends, next),
           Rejection.PAPER_CHANGED)) {
         return;

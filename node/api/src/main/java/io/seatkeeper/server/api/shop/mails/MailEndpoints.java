@@ -10,7 +10,7 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -85,7 +85,7 @@ public final class MailEndpoints {
     String kind = exchange.body(NewMail.class).kind();
     notifications.requireMailServer();
     EventMetadata metadata = orders.events().find(exchange);
-    LoadedOrder found = orders.find(metadata, OrderEndpoints.pathReference(exchange));
+    LoadedOrder found = orders.find(metadata, OrderAccess.pathReference(exchange));
     if (!TicketEligibility.hasTickets(found.order())) {
       throw Problem.of(
               ProblemCode.TICKETS_NOT_READY,

@@ -12,8 +12,8 @@ import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.shop.orders.OrderSearch;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -90,12 +90,11 @@ public final class OrderNotificationTask implements AutoCloseable {
     this.reminders = reminders;
     this.outboxSender = outboxSender;
     this.subscription = shards.subscribe(shard -> (_, _, _, changes) -> onChanges(shard, changes));
-    moves.addListener(
-        move -> {
-          if (move.phase() == CellMove.Phase.HOME) {
-            resumedGroups.add(move);
-          }
-        });
+    moves.addListener(move -> {
+      if (move.phase() == CellMove.Phase.HOME) {
+        resumedGroups.add(move);
+      }
+    });
   }
 
   private record EventName(String key, String workspace, String group) {
@@ -237,7 +236,7 @@ public final class OrderNotificationTask implements AutoCloseable {
     for (CellMove move = resumedGroups.peek(); move != null; move = resumedGroups.peek()) {
       String group = move.group();
       Shard shard = Objects.requireNonNullElse(shards.named(move.shard()), shards.catalogue());
-      CommandDispatcher.catchUp(List.of(shard), CellMoves.PATIENCE);
+      ShardReads.catchUp(List.of(shard), CellMoves.PATIENCE);
       long since = time.millis() - LOOKBACK_MILLIS;
       for (OrderView order : shard.read(view -> view.indexes().ordersOfGroup(group))) {
         if (order.changedWallMillis() >= since) {

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.receipts.ReceiptService;
@@ -224,7 +224,7 @@ final class TicketEmails {
           order.isFree()
               ? ""
               : words.paidNotice(
-                  order.total(), order.currency(), PriceBodies.currencyDecimals(order.currency())));
+                  order.total(), order.currency(), Currencies.decimals(order.currency())));
       addTicketsAndLinks();
       // It says nothing of refunds, which are therefore still news.
       NotifiedState notifiedState =
@@ -241,7 +241,7 @@ final class TicketEmails {
       OrderView order = found.order();
       NotifiedState now = OrderNotificationRule.notifiedStateOf(order);
       String currency = order.currency();
-      int digits = PriceBodies.currencyDecimals(currency);
+      int digits = Currencies.decimals(currency);
       long back = now.moneyBack() - buyer.notifiedRefund();
       String money = back <= 0 ? "" : UnticketedEmails.refundNotice(order, back, words);
       NotifiedState before = buyer.told();
@@ -311,10 +311,9 @@ final class TicketEmails {
     @Nullable EmailDraft draftNotice(String kind) {
       List<OrderLine> lines = new ArrayList<>();
       OrderNotificationRule.changesForNotice(found.order(), kind)
-          .forEach(
-              each ->
-                  new OrderLine(each.event(), each.object(), 1, each.ticketType(), 0, 0)
-                      .appendTo(lines));
+          .forEach(each ->
+              new OrderLine(each.event(), each.object(), 1, each.ticketType(), 0, 0)
+                  .appendTo(lines));
       ResaleTexts resale = new ResaleTexts(words, orderTickets.eventName());
       boolean transferred = kind.equals(NotificationService.TRANSFERRED);
       body.paragraph(transferred ? resale.transferAccepted() : resale.notResold())

@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
@@ -122,10 +122,9 @@ final class UnticketedEmails {
   private static String formatPlaces(Order order, EventDescription show, EmailTexts texts) {
     return order.lines().stream()
         .filter(line -> line.event().equals(show.event()))
-        .map(
-            line ->
-                formatPlace(line, texts)
-                    + texts.accessibilitySuffix(show.accessibilityOf(line.label())))
+        .map(line ->
+            formatPlace(line, texts)
+                + texts.accessibilitySuffix(show.accessibilityOf(line.label())))
         .collect(Collectors.joining("\n"));
   }
 
@@ -243,13 +242,11 @@ final class UnticketedEmails {
             && order.refundDueOf(order.payment()) > 0
             && OrderPayment.isPastRefundPeriod(order, order.payment(), order.changedWallMillis())
         ? texts.manualRefundNotice(formatAmount(order, amount, texts), method.displayName())
-        : texts.refundNotice(
-            amount, order.currency(), PriceBodies.currencyDecimals(order.currency()));
+        : texts.refundNotice(amount, order.currency(), Currencies.decimals(order.currency()));
   }
 
   private static String formatAmount(OrderView order, long amount, EmailTexts texts) {
-    return texts.formatAmount(
-        amount, order.currency(), PriceBodies.currencyDecimals(order.currency()));
+    return texts.formatAmount(amount, order.currency(), Currencies.decimals(order.currency()));
   }
 
   /** The refund method for a bank transfer; empty for other payment methods. */
@@ -271,7 +268,7 @@ final class UnticketedEmails {
             .mapToLong(OrderLedger.Refund::amount)
             .sum();
     long coming = Math.min(untold, order.refundDue() > 0 ? order.refundDue() : last);
-    int digits = PriceBodies.currencyDecimals(order.currency());
+    int digits = Currencies.decimals(order.currency());
     if (coming > 0) {
       body.paragraph(refundNotice(order, coming, texts));
       body.paragraph(refundMethodText(order, texts));

@@ -70,7 +70,7 @@ public final class CorrectionEndpoints {
 
   private ApiResponse cancelAndRefund(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     operations.cancel(
@@ -90,7 +90,7 @@ public final class CorrectionEndpoints {
 
   private ApiResponse correct(Exchange exchange) throws InterruptedException {
     Correction body = exchange.body(Correction.class);
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     orderAccess.authorise(metadata, reference, exchange.credential(), null);
     LabelResolver labels = new LabelResolver(metadata, exchange.credential());

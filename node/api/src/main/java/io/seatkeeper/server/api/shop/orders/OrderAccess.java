@@ -208,4 +208,8 @@ public record OrderAccess(OrderService orders) {
     }
     return null;
   }
+
+  public static String pathReference(Exchange exchange) {
+    return OrderKeys.normaliseReference(exchange.param("order"));
+  }
 }

@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.shop.orders;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -288,9 +287,9 @@ public final class OrderBodies {
                   + " ticket type.")
           @FieldLimits(min = 1, max = 100)
           @Nullable List<Ticket> items,
-      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = CommonRequests.MAX_CODE)
           @Nullable String presaleCode,
-      @ApiDoc(CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE) @Nullable String code,
+      @ApiDoc(CODE) @FieldLimits(min = 1, max = CommonRequests.MAX_CODE) @Nullable String code,
       @ApiDoc(WITHOUT_FEES) @Nullable Boolean withoutFees,
       @ApiDoc(COMPLIMENTARY) @Nullable Boolean complimentary,
       @ApiDoc(PAY_MILLIS) @FieldLimits(min = 1000, max = Limits.MAX_HOLD_MILLIS)

@@ -23,7 +23,6 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.PaymentResult;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
 import io.seatkeeper.server.auth.HoldToken;
-import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -106,7 +105,7 @@ public final class OrderEndpoints {
   }
 
   private ApiResponse read(Exchange exchange) {
-    String reference = pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     Order order =
         KeyedLinks.forCaller(
             exchange.request(), () -> orderAccess.readOrderBody(exchange, reference));
@@ -115,7 +114,7 @@ public final class OrderEndpoints {
   }
 
   private ApiResponse readResult(Exchange exchange) {
-    String reference = pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     String token = exchange.linkKey();
     Order order =
         token == null
@@ -149,7 +148,7 @@ public final class OrderEndpoints {
 
   private ApiResponse cancel(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
-    String reference = pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     boolean secret = orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     if (!secret) {
@@ -167,7 +166,7 @@ public final class OrderEndpoints {
   /** The engine voids only a confirmed order, so a payment that arrives first is kept. */
   private ApiResponse withdrawReservation(Exchange exchange) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
-    String reference = pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     orderAccess.authorise(metadata, reference, exchange.credential(), body.key());
     OrderService.LoadedOrder found = orderService.findLatest(metadata, reference);
@@ -176,10 +175,6 @@ public final class OrderEndpoints {
           .toException();
     }
     return orderResponse(exchange, 200, metadata, reference, operations.voidPayment(found, null));
-  }
-
-  public static String pathReference(Exchange exchange) {
-    return OrderKeys.normaliseReference(exchange.param("order"));
   }
 
   private ApiResponse orderResponse(

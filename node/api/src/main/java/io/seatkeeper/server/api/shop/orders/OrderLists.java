@@ -10,6 +10,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
@@ -17,7 +18,6 @@ import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.export.DownloadSlots;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.XlsxTable;
-import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.OrderPage;
@@ -165,14 +165,13 @@ public final class OrderLists {
     for (Shard shard : shards.eventShards()) {
       Set<String> left = shards.groupsThatLeft(shard);
       List<OrderView> due =
-          shard.read(
-              view ->
-                  view.refundsDue(workspace).stream()
-                      .filter(order -> after == null || cursorOf(order).compareTo(after) > 0)
-                      .filter(order -> !left.contains(order.group()))
-                      .sorted((one, other) -> cursorOf(one).compareTo(cursorOf(other)))
-                      .limit(limit + 1L)
-                      .toList());
+          shard.read(view ->
+              view.refundsDue(workspace).stream()
+                  .filter(order -> after == null || cursorOf(order).compareTo(after) > 0)
+                  .filter(order -> !left.contains(order.group()))
+                  .sorted((one, other) -> cursorOf(one).compareTo(cursorOf(other)))
+                  .limit(limit + 1L)
+                  .toList());
       OrderMapper mapper = orderService.mapper(shard);
       long now = shard.logMillis();
       for (OrderView order : due) {
@@ -244,7 +243,7 @@ public final class OrderLists {
                   (metadata, orders) ->
                       new ExportSource(
                           metadata.key(),
-                          SaleBodies.timeZone(metadata.sale().schedule()),
+                          ApiTimes.timeZoneOf(metadata.sale().schedule()),
                           orders.get()));
           String told =
               eventDetails.get(exchange.credential().workspace(), listed.key).record().timeZone();

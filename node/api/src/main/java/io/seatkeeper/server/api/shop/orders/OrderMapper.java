@@ -11,9 +11,9 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.AwaitedPayment;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Corrected;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.DuePayment;
@@ -89,15 +89,14 @@ public final class OrderMapper {
     other.events.put(
         event,
         Optional.ofNullable(eventInfo(event))
-            .map(
-                now ->
-                    new EventInfo(
-                        now.key,
-                        now.name,
-                        venue,
-                        new SeatLabelRowSplitter(venue),
-                        now.prices,
-                        now.deleted)));
+            .map(now ->
+                new EventInfo(
+                    now.key,
+                    now.name,
+                    venue,
+                    new SeatLabelRowSplitter(venue),
+                    now.prices,
+                    now.deleted)));
     return other;
   }
 
@@ -145,7 +144,7 @@ public final class OrderMapper {
         order.orderFee(),
         order.total(),
         order.currency(),
-        PriceBodies.currencyDecimals(order.currency()),
+        Currencies.decimals(order.currency()),
         open ? Math.max(0, order.payByLogMillis() - logMillis) : 0,
         formatTime(order.openedWallMillis()),
         formatTime(order.changedWallMillis()),

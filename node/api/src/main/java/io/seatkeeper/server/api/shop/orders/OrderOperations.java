@@ -88,7 +88,8 @@ public final class OrderOperations {
         && !seen.isFree()
         && (amount == 0 || amount == seen.total())) {
       // If it has ended or was confirmed meanwhile, the payment is recorded for that state.
-      tryRun(() -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
+      CommandDispatcher.tryRun(
+          () -> confirm(order, payment, null), Rejection.ORDER_ENDED, Rejection.PAYMENT_DIFFERS);
     }
     Reply reply =
         submitStep(
@@ -398,25 +399,6 @@ public final class OrderOperations {
       return new CancelOrder(event, open.reference());
     }
     return new ConfirmOrder(event, open.reference(), open.isFree() ? "" : payment);
-  }
-
-  /** Whether a command confirms an order or records its payment. */
-  static boolean isPayment(OrderCommand command) {
-    return command instanceof ConfirmOrder || command instanceof RecordPayment;
-  }
-
-  /** Runs an operation; returns false if it fails with one of the tolerated rejections. */
-  public static boolean tryRun(CommandDispatcher.Attempt<?> operation, Rejection... tolerated)
-      throws InterruptedException {
-    try {
-      operation.run();
-      return true;
-    } catch (ProblemException rejected) {
-      if (Stream.of(tolerated).noneMatch(rejected.problem()::is)) {
-        throw rejected;
-      }
-      return false;
-    }
   }
 
   private Reply submitStep(

@@ -2,11 +2,11 @@ package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.core.order.OrderLedger;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.export.StreamedRows;
 import io.seatkeeper.server.api.inventory.export.TableExport;
 import io.seatkeeper.server.api.inventory.export.TableRows;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.text.OrderSource;
@@ -84,7 +84,7 @@ final class OrderRows {
 
   private void writeOrder(OrderView order) {
     Buyer buyer = buyers.apply(order);
-    int digits = PriceBodies.currencyDecimals(order.currency());
+    int digits = Currencies.decimals(order.currency());
     OrderSource source = OrderSource.decode(order.annotations().note().source());
     String metadata = OrderMetadataMapper.encode(mapper.metadataOf(order));
     boolean first = true;

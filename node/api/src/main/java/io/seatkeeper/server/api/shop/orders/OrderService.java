@@ -4,6 +4,8 @@ import static io.seatkeeper.server.api.inventory.context.CommandDispatcher.allow
 
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.OrderCommand;
+import io.seatkeeper.core.command.OrderCommand.ConfirmOrder;
+import io.seatkeeper.core.command.OrderCommand.RecordPayment;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
@@ -19,6 +21,7 @@ import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.salesrules.OrderHooks;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
@@ -92,13 +95,12 @@ public final class OrderService {
     }
 
     public static List<String> eventKeys(Shard shard, OrderView order) {
-      return shard.read(
-          view ->
-              order.lines().stream()
-                  .flatMap(line -> Stream.ofNullable(view.event(line.event())))
-                  .map(EventView::key)
-                  .distinct()
-                  .toList());
+      return shard.read(view ->
+          order.lines().stream()
+              .flatMap(line -> Stream.ofNullable(view.event(line.event())))
+              .map(EventView::key)
+              .distinct()
+              .toList());
     }
 
     /** With {@code secret}, includes the fields that require the secret key. */
@@ -248,7 +250,7 @@ public final class OrderService {
   }
 
   private static void catchUp(EventMetadata event) {
-    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(List.of(event.shard()), CATCH_UP_TIMEOUT);
   }
 
   /** An order as this node has it, without a wait unless its group has moved; null for none. */
@@ -276,17 +278,14 @@ public final class OrderService {
       @Nullable RequestKey key,
       Function<EventMetadata, OrderCommand> step)
       throws InterruptedException {
-    if (OrderOperations.isPayment(step.apply(event))) {
+    if (isPayment(step.apply(event))) {
       hooks.beforePayment(event, reference);
     }
-    return allowRejection(
-        () ->
-            dispatcher.retryWhileMoving(
-                () -> {
-                  EventMetadata current =
-                      findEvent(WorkspaceScope.of(event), event.key(), reference);
-                  return dispatcher.submit(current, new Request(step.apply(current), key));
-                }));
+    return allowRejection(() ->
+        dispatcher.retryWhileMoving(() -> {
+          EventMetadata current = findEvent(WorkspaceScope.of(event), event.key(), reference);
+          return dispatcher.submit(current, new Request(step.apply(current), key));
+        }));
   }
 
   /**
@@ -297,11 +296,15 @@ public final class OrderService {
     // Before feature version 24, only the time shows that a resale has ended an order.
     return !history.changesOf(TicketAction.END_BY_RESALE).isEmpty()
         || history.changesOf(TicketAction.RESELL).stream()
-            .anyMatch(
-                resale ->
-                    resale.corrections() == order.corrections().count() - 1
-                        && (order.state().isBooked()
-                            || (history.numberedLines().isEmpty()
-                                && resale.wallMillis() == order.changedWallMillis())));
+            .anyMatch(resale ->
+                resale.corrections() == order.corrections().count() - 1
+                    && (order.state().isBooked()
+                        || (history.numberedLines().isEmpty()
+                            && resale.wallMillis() == order.changedWallMillis())));
+  }
+
+  /** Whether a command confirms an order or records its payment. */
+  static boolean isPayment(OrderCommand command) {
+    return command instanceof ConfirmOrder || command instanceof RecordPayment;
   }
 }

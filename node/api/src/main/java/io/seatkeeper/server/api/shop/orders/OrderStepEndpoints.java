@@ -9,9 +9,9 @@ import static io.seatkeeper.server.route.RouteTrait.RETURNS_TOKEN;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.replication.Reply;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.OwnPayment;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.OwnRefund;
@@ -101,7 +101,7 @@ public final class OrderStepEndpoints {
             ReservationExtension.class,
             (order, body, key) ->
                 operations.extendReservation(
-                    order, SaleScheduleBuilder.parseMillis(body.until(), "/until"), key)),
+                    order, ApiTimes.parseMillis(body.until(), "/until"), key)),
         stepRoute(
             "refunds",
             Replay.CACHED,
@@ -128,7 +128,7 @@ public final class OrderStepEndpoints {
 
   private <T> ApiResponse handleStep(Exchange exchange, T body, Step<T> step)
       throws InterruptedException {
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orderService.findEvent(exchange, reference);
     orderAccess.authorise(
         metadata,
@@ -145,7 +145,7 @@ public final class OrderStepEndpoints {
   }
 
   private ApiResponse readRefundStatus(Exchange exchange) throws InterruptedException {
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderAccess.authorise(event, reference, exchange.credential(), null);
     RefundProgress progress = operations.refundProgress(orderService.find(event, reference));

@@ -1,12 +1,12 @@
 package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Ticket;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
+import io.seatkeeper.server.problem.Problems;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +38,7 @@ interface OrderTerms {
     boolean complimentary = Boolean.TRUE.equals(complimentary());
     requireSecret(exchange, "complimentary", complimentary);
     if (complimentary && code() != null) {
-      throw SaleRequestSupport.fieldConflict("code", "complimentary");
+      throw Problems.fieldConflict("code", "complimentary");
     }
     requireSecret(exchange, "payMillis", payMillis() != null);
     requireSecret(exchange, "reference", reference() != null);

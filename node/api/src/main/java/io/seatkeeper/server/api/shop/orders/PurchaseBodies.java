@@ -4,7 +4,6 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequest;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.api.inventory.seats.SeatRequests;
 import io.seatkeeper.server.api.inventory.seats.SeatRequests.BestAvailable;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
@@ -49,9 +48,9 @@ public final class PurchaseBodies {
           @FieldLimits(max = 32, maxItemLength = CommonRequests.MAX_CHANNEL)
           @Nullable List<String> channels,
       @ApiDoc(SeatRequests.IGNORE_CHANNELS) @Nullable Boolean ignoreChannels,
-      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE)
+      @ApiDoc(CommonRequests.PRESALE_CODE) @FieldLimits(min = 1, max = CommonRequests.MAX_CODE)
           @Nullable String presaleCode,
-      @ApiDoc(OrderBodies.CODE) @FieldLimits(min = 1, max = SaleRequests.MAX_CODE)
+      @ApiDoc(OrderBodies.CODE) @FieldLimits(min = 1, max = CommonRequests.MAX_CODE)
           @Nullable String code,
       @ApiDoc(OrderBodies.WITHOUT_FEES) @Nullable Boolean withoutFees,
       @ApiDoc(OrderBodies.COMPLIMENTARY) @Nullable Boolean complimentary,

@@ -116,7 +116,7 @@ record PurchaseEndpoint(
 
   private static void rejectIfSet(String field, @Nullable Object value, String other) {
     if (value != null) {
-      throw SaleRequestSupport.fieldConflict(field, other);
+      throw Problems.fieldConflict(field, other);
     }
   }
 

@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.shop.payments;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.shop.payments.TillRequests.KeptTill;
 import io.seatkeeper.server.api.shop.payments.TillRequests.TillSums;
@@ -73,7 +73,7 @@ final class ClusterTillTotals {
     }
     // The caller's causal token does not reach other cells.
     if (query.closed || shards.cells().isDivided()) {
-      CommandDispatcher.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
+      ShardReads.catchUp(shards.eventShards(), CATCH_UP_TIMEOUT);
     }
     Map<String, TillSums> sums = new HashMap<>();
     query.tills.forEach(till -> sums.put(till, totals.sumForTill(query.workspace, till)));

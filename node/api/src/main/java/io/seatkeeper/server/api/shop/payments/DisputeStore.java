@@ -11,6 +11,7 @@ import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -18,7 +19,6 @@ import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.DisputedPayment;
 import io.seatkeeper.server.api.shop.payments.DisputeBodies.Disputes;
@@ -130,11 +130,10 @@ public final class DisputeStore implements DisputeSink {
     List<DisputedPayment> items =
         documents.list(exchange.credential().workspace()).entrySet().stream()
             // A group that is moving has its documents in two cells.
-            .filter(
-                document ->
-                    moves
-                        .phaseOf(EventDirectory.groupOf(document.getValue().record().event()))
-                        .isWritable())
+            .filter(document ->
+                moves
+                    .phaseOf(EventDirectory.groupOf(document.getValue().record().event()))
+                    .isWritable())
             .map(document -> toBody(document.getKey(), document.getValue().record()))
             .sorted(URGENT_FIRST)
             .toList();
@@ -151,7 +150,7 @@ public final class DisputeStore implements DisputeSink {
         kept.reason(),
         kept.amount(),
         kept.currency(),
-        PriceBodies.currencyDecimals(kept.currency()),
+        Currencies.decimals(kept.currency()),
         kept.openedAt(),
         kept.answerBy(),
         PaymentMethodName.detailOf(Objects.requireNonNullElse(kept.method(), "")));
@@ -169,14 +168,13 @@ public final class DisputeStore implements DisputeSink {
   /** The last time at which an order had an undecided dispute, which may be now; 0 for never. */
   public long lastDisputedWallMillis(String workspace, String group, String order) {
     return index.disputesOf(workspace, group, order).stream()
-        .mapToLong(
-            dispute -> {
-              String closedAt = dispute.closedAt();
-              if (!dispute.isClosed()) {
-                return time.millis();
-              }
-              return closedAt == null ? 0 : Instant.parse(closedAt).toEpochMilli();
-            })
+        .mapToLong(dispute -> {
+          String closedAt = dispute.closedAt();
+          if (!dispute.isClosed()) {
+            return time.millis();
+          }
+          return closedAt == null ? 0 : Instant.parse(closedAt).toEpochMilli();
+        })
         .max()
         .orElse(0);
   }

@@ -6,6 +6,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -77,7 +78,7 @@ final class PayLaterBooker {
     }
     String payment = OfflinePayment.dueBy(way, until.toEpochMilli(), order.reference()).reference();
     // Another request for the order may have been quicker: how it was paid then counts.
-    OrderOperations.tryRun(
+    CommandDispatcher.tryRun(
         () -> operations.confirm(found, payment, key), Rejection.PAYMENT_DIFFERS);
     // The buyer may have begun with a card before.
     payments.reconcileLater(new OrderName(metadata.key(), order.reference()));

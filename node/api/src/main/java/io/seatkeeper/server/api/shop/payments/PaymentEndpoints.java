@@ -21,7 +21,6 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.NewPayment;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.PaymentLine;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.PaymentQueueStatus;
@@ -126,7 +125,7 @@ public final class PaymentEndpoints {
 
   private PendingPayment beginPayment(Exchange exchange) throws InterruptedException {
     NewPayment body = exchange.body(NewPayment.class);
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderAccess.authorise(event, reference, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
@@ -307,7 +306,7 @@ public final class PaymentEndpoints {
 
   private ApiResponse act(Exchange exchange, PaymentAction action) throws InterruptedException {
     Shown body = exchange.body(Shown.class);
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderAccess.authorise(event, reference, exchange.credential(), body.key());
     action.run(new OrderName(event.key(), reference));

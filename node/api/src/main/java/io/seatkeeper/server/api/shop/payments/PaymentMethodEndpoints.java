@@ -14,7 +14,6 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.shop.orders.OrderAccess;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.BankTransfer;
 import io.seatkeeper.server.api.shop.payments.PaymentMethodRequests.Instructions;
@@ -140,7 +139,7 @@ public final class PaymentMethodEndpoints {
   }
 
   private ApiResponse readInstructions(Exchange exchange) {
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     EventMetadata metadata = orderService.events().find(exchange);
     orderAccess.authorise(metadata, reference, exchange, exchange.linkKey());
     OrderView order = orderService.find(metadata, reference).order();

@@ -3,9 +3,9 @@ package io.seatkeeper.server.api.shop.payments;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
@@ -149,11 +149,10 @@ public final class PaymentMethods {
     }
     String currency = currencyOf(event);
     return Stream.of(PaymentMethod.values())
-        .filter(
-            method ->
-                chosen.offers(method, provider.merchantAccount())
-                    && provider.supports(method)
-                    && method.acceptsIn(chosen.country(), currency))
+        .filter(method ->
+            chosen.offers(method, provider.merchantAccount())
+                && provider.supports(method)
+                && method.acceptsIn(chosen.country(), currency))
         .toList();
   }
 
@@ -161,10 +160,8 @@ public final class PaymentMethods {
   List<PaymentMethod> requireOffered(EventMetadata event, OrderView order, List<String> names) {
     List<PaymentMethod> offered =
         onlineMethods(event).stream()
-            .filter(
-                method ->
-                    names.contains(method.apiName())
-                        && method.accepts(order.currency(), order.total()))
+            .filter(method ->
+                names.contains(method.apiName()) && method.accepts(order.currency(), order.total()))
             .toList();
     if (offered.size() != names.size()) {
       throw Problems.invalidValue(
@@ -268,7 +265,7 @@ public final class PaymentMethods {
         timeZone(metadata),
         order.total(),
         order.currency(),
-        PriceBodies.currencyDecimals(order.currency()),
+        Currencies.decimals(order.currency()),
         order.reference(),
         to == null ? null : to.holder(),
         to == null || to.iban() == null ? null : Iban.formatInGroups(to.iban()),

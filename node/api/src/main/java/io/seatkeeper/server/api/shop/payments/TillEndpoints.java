@@ -13,9 +13,9 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -123,7 +123,7 @@ public final class TillEndpoints {
     if (body.name().isBlank()) {
       throw Problems.invalidValue("/name", "Give the till a name.");
     }
-    if (PriceBodies.currencyDecimals(body.currency()) < 0) {
+    if (Currencies.decimals(body.currency()) < 0) {
       throw Problems.invalidValue(
           "/currency", "The currency must be an ISO 4217 code, such as EUR.");
     }

@@ -6,13 +6,13 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.api.shop.payments.TillRequests.Collected;
 import io.seatkeeper.server.api.shop.payments.TillRequests.KeptTill;
@@ -156,13 +156,12 @@ public final class TillStore {
                 .map(Versioned::name)
                 .toList());
     return stored.stream()
-        .map(
-            each ->
-                toBody(
-                    each.name(),
-                    each.record(),
-                    Objects.requireNonNullElse(
-                        each.record().sums(), running.getOrDefault(each.name(), TillSums.NONE))))
+        .map(each ->
+            toBody(
+                each.name(),
+                each.record(),
+                Objects.requireNonNullElse(
+                    each.record().sums(), running.getOrDefault(each.name(), TillSums.NONE))))
         .toList();
   }
 
@@ -181,7 +180,7 @@ public final class TillStore {
         id,
         till.name(),
         till.currency(),
-        PriceBodies.currencyDecimals(till.currency()),
+        Currencies.decimals(till.currency()),
         till.openedAt(),
         till.closedAt(),
         till.change(),
@@ -307,7 +306,7 @@ public final class TillStore {
     while (true) {
       Versioned<KeptTill> stored = tills.get(till.workspace, till.id);
       KeptTill counted = stored.record().withSums(clusterTotals.sumClosed(till.workspace, till.id));
-      if (OrderOperations.tryRun(
+      if (CommandDispatcher.tryRun(
           () -> tills.store(till.workspace, till.id, stored.revision(), counted),
           Rejection.PAPER_CHANGED)) {
         return new Empty();

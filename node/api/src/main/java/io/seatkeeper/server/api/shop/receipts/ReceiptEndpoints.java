@@ -9,7 +9,6 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderAccess.AuthorisedOrder;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.auth.Credential;
@@ -95,7 +94,7 @@ public final class ReceiptEndpoints {
 
   private Receipts findReceipts(Exchange exchange) {
     return receipts.receiptsOf(
-        orderAccess.findAuthorised(exchange, OrderEndpoints.pathReference(exchange)),
+        orderAccess.findAuthorised(exchange, OrderAccess.pathReference(exchange)),
         exchange.buyersOrigin());
   }
 
@@ -130,7 +129,7 @@ public final class ReceiptEndpoints {
 
   private ApiResponse setRecipient(Exchange exchange) throws InterruptedException {
     NewRecipient body = exchange.body(NewRecipient.class);
-    String order = OrderEndpoints.pathReference(exchange);
+    String order = OrderAccess.pathReference(exchange);
     String name = NormalizedText.stripInvisible(body.name());
     Credential credential = exchange.credentialOrNull();
     if (name.isEmpty() && body.key() == null && credential != null && credential.secret()) {

@@ -15,7 +15,6 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -132,7 +131,7 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
       if (key != null && paid != null && usesShortNumbers(paid, key)) {
         // A full store must not prevent the deletion that frees it.
         var _ =
-            OrderOperations.tryRun(() -> firstReceiptNumber(paid, key), Rejection.TOO_MUCH_STATE);
+            CommandDispatcher.tryRun(() -> firstReceiptNumber(paid, key), Rejection.TOO_MUCH_STATE);
       }
     }
     return null;

@@ -3,10 +3,10 @@ package io.seatkeeper.server.api.shop.receipts;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.export.Download;
 import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.export.TableExport;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.wiring.CellExport;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
@@ -94,14 +94,13 @@ record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
     ReceiptBuilder builder = service.newBuilder(workspace, source.home);
     Map<String, List<OrderRevision>> revisions = service.orderHistory().revisionsOf(paid);
     return paid.stream()
-        .map(
-            order ->
-                builder
-                    .buildReceipts(order, revisions.getOrDefault(order.reference(), List.of()))
-                    .stream()
-                    .filter(receipt -> receipt.date().startsWith(month))
-                    .map(receipt -> toRow(source, builder, order, receipt))
-                    .toList())
+        .map(order ->
+            builder
+                .buildReceipts(order, revisions.getOrDefault(order.reference(), List.of()))
+                .stream()
+                .filter(receipt -> receipt.date().startsWith(month))
+                .map(receipt -> toRow(source, builder, order, receipt))
+                .toList())
         .iterator();
   }
 
@@ -141,7 +140,7 @@ record ReceiptRows(ReceiptService service, Function<OrderView, String> paidBy) {
   }
 
   private static void writeRow(TableExport table, SortedSet<BigDecimal> rates, Row row) {
-    int digits = PriceBodies.currencyDecimals(row.currency);
+    int digits = Currencies.decimals(row.currency);
     table
         .cell(row.number)
         .cell(row.corrects)

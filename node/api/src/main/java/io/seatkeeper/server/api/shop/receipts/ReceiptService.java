@@ -4,12 +4,12 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderAccess.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
@@ -106,7 +106,7 @@ public final class ReceiptService {
         unpaid ? "unpaid" : receipts.isEmpty() ? "none" : seller == null ? "deferred" : "paid",
         unpaid ? order.total() : order.owed(),
         order.currency(),
-        PriceBodies.currencyDecimals(order.currency()),
+        Currencies.decimals(order.currency()),
         archive.workspaceMode(shown.workspace()) == Mode.TEST,
         Objects.requireNonNullElse(seller, ReceiptSeller.NONE),
         findRecipient(shown.workspace(), order),

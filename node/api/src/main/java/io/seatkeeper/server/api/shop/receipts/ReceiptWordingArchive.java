@@ -19,20 +19,19 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
-import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests.Seller;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.DocumentKind.Archiving;
 import io.seatkeeper.server.lifecycle.DocumentKind.OnRestore;
@@ -130,7 +129,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   /** Stores nothing for a rejected command, which must change no state. */
   private @Nullable Refused freezeEventWording(Shard shard, int number, Command command)
       throws InterruptedException {
-    long lastIssued = lastIssuedMillis(shard, number);
+    long lastIssued = TaxStore.lastIssuedMillis(shard, number);
     WordingSnapshot event =
         lastIssued == 0 ? null : archive.readUnpurged(shard, number, WordingSnapshot::of);
     if (event == null || lastIssued <= history(event.workspace, number).untilWallMillis()) {
@@ -138,7 +137,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     }
     Refused refused = shard.findRejection(command);
     if (refused == null) {
-      CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
+      ShardReads.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
       appendVersion(
           event.workspace,
           Integer.toString(number),
@@ -147,24 +146,13 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     return refused;
   }
 
-  /** Returns an upper bound for the time of an event's receipts; 0 if it has none. */
-  static long lastIssuedMillis(Shard shard, int event) {
-    CommandDispatcher.catchUp(List.of(shard), CATCH_UP_TIMEOUT);
-    return shard.read(view -> view.orders(event)).stream()
-        .filter(OrderView::wasCaptured)
-        .mapToLong(OrderView::changedWallMillis)
-        .max()
-        .orElse(0);
-  }
-
   private void freezeSeller(String workspace) throws InterruptedException {
-    CommandDispatcher.catchUp(shardRouter.shards(), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(shardRouter.shards(), CATCH_UP_TIMEOUT);
     List<Shard> shards = shardRouter.eventShards();
     boolean sold =
         shards.stream()
-                .anyMatch(
-                    shard ->
-                        shard.read(view -> view.orderCount() + view.archiveTotals().orders()) > 0)
+                .anyMatch(shard ->
+                    shard.read(view -> view.orderCount() + view.archiveTotals().orders()) > 0)
             || !archive.listDeleted(workspace).isEmpty();
     if (sold) {
       ReceiptSeller seller = currentSeller(workspace);
@@ -228,10 +216,10 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   private void requireSeller(EventMetadata event) throws InterruptedException {
     String workspace = event.workspace();
     // A replica that lags would draw the line before receipts that were already issued.
-    CommandDispatcher.catchUp(List.of(shardRouter.catalogue(), event.shard()), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(List.of(shardRouter.catalogue(), event.shard()), CATCH_UP_TIMEOUT);
     if (!sellerHistory(workspace).requiresSeller()) {
       try {
-        CommandDispatcher.catchUp(shardRouter.eventShards(), CATCH_UP_TIMEOUT);
+        ShardReads.catchUp(shardRouter.eventShards(), CATCH_UP_TIMEOUT);
       } catch (ProblemException _) {
         // A shard without a leader issues no receipts, and must not stop this shard's payments.
       }
@@ -247,10 +235,10 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
         (seller.hasName() ? stored.record() : stored.record().withVersion(issued))
             .withSellerRequiredAfter(
                 event.group(), event.shard().read(view -> lineOf(view, event.group())));
-    if (!OrderOperations.tryRun(
+    if (!CommandDispatcher.tryRun(
         () -> histories.store(workspace, SELLER, stored.revision(), marked),
         Rejection.PAPER_CHANGED)) {
-      CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
+      ShardReads.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
     }
   }
 
@@ -269,7 +257,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     static WordingSnapshot of(EventView event) {
       Map<String, String> types = new TreeMap<>();
       event.prices().ticketTypes().forEach(type -> types.put(type.key(), type.name()));
-      String zone = SaleBodies.timeZone(event.sale().schedule());
+      String zone = ApiTimes.timeZoneOf(event.sale().schedule());
       return new WordingSnapshot(
           event.workspace(),
           event.key(),
@@ -299,7 +287,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
   static EventWording eventWording(WordingSnapshot event, Show ofKey) {
     Show show = event.deleted ? Show.NONE : ofKey;
     EventWording own = event.wording;
-    String zone = SaleScheduleBuilder.parseTimeZone(show.timeZone());
+    String zone = ApiTimes.parseTimeZone(show.timeZone());
     return new EventWording(
         own.name(),
         show.startsAt(),
@@ -353,7 +341,7 @@ public final class ReceiptWordingArchive implements CommandDispatcher.BeforeComm
     }
     // Another node may have taken the payment, after a mark that this node has yet to apply. This
     // costs a log entry, which an export of old receipts must not pay for each of them.
-    CommandDispatcher.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(List.of(shardRouter.catalogue()), CATCH_UP_TIMEOUT);
     return knownSellerAt(order, issuedWallMillis, required);
   }
 

@@ -1,7 +1,10 @@
 package io.seatkeeper.server.api.shop.receipts;
 
+import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -16,6 +19,7 @@ import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory;
 import io.seatkeeper.server.ticketing.receipt.TaxHistory.TaxVersion;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * receipts can still be requested.
  */
 public final class TaxStore {
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
 
   public static final DocumentKind<TaxHistory> KIND =
       new DocumentKind<>(
@@ -69,10 +74,7 @@ public final class TaxStore {
    */
   public void setTaxes(EventMetadata event, Taxes taxes) throws InterruptedException {
     setTaxes(
-        event.workspace(),
-        event.number(),
-        taxes,
-        ReceiptWordingArchive.lastIssuedMillis(event.shard(), event.number()));
+        event.workspace(), event.number(), taxes, lastIssuedMillis(event.shard(), event.number()));
   }
 
   private void setTaxes(String workspace, int event, Taxes taxes, long lastIssuedWallMillis)
@@ -104,5 +106,15 @@ public final class TaxStore {
     if (latest != null && historyOf(toWorkspace, toEvent).latest() == null) {
       setTaxes(toWorkspace, toEvent, latest.taxes(), 0);
     }
+  }
+
+  /** Returns an upper bound for the time of an event's receipts; 0 if it has none. */
+  static long lastIssuedMillis(Shard shard, int event) {
+    ShardReads.catchUp(List.of(shard), CATCH_UP_TIMEOUT);
+    return shard.read(view -> view.orders(event)).stream()
+        .filter(OrderView::wasCaptured)
+        .mapToLong(OrderView::changedWallMillis)
+        .max()
+        .orElse(0);
   }
 }

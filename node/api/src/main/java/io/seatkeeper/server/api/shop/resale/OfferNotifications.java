@@ -6,11 +6,11 @@ import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts.Contact;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
 import io.seatkeeper.server.mail.ActiveMailServer;
@@ -151,7 +151,7 @@ final class OfferNotifications {
           event.group(),
           WaitingListService.OFFER_MAIL,
           WaitingContacts.formatId(entry.id()))) {
-        OrderOperations.tryRun(
+        CommandDispatcher.tryRun(
             () -> lists.startOffer(event, entry),
             Rejection.OFFER_ENDED,
             Rejection.ORDER_STILL_OPEN);
@@ -180,7 +180,7 @@ final class OfferNotifications {
 
   private boolean trySubmit(EventMetadata event, WaitingListCommand command)
       throws InterruptedException {
-    return OrderOperations.tryRun(
+    return CommandDispatcher.tryRun(
         () -> lists.submit(event, command),
         Rejection.ORDER_STILL_OPEN,
         Rejection.BEHAVIOUR_TOO_OLD);

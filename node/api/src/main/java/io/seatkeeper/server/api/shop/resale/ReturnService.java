@@ -13,6 +13,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
@@ -124,7 +125,7 @@ final class ReturnService {
     Map<String, List<ReturnIndex.Offer>> claims =
         near.shard().read(view -> claimsByEvent(view, view.order(near.number(), reference)));
     for (Map.Entry<String, List<ReturnIndex.Offer>> each : claims.entrySet()) {
-      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
+      ShardReads.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
       EventMetadata event = orders.findEvent(WorkspaceScope.of(near), each.getKey(), reference);
       for (String seller :
           each.getValue().stream().map(ReturnIndex.Offer::order).distinct().toList()) {
@@ -179,7 +180,7 @@ final class ReturnService {
               && !disputed.contains(offer.order())
               && !ExternallyPaidOrders.includes(seller.order());
       if (!sellable && offered != null) {
-        OrderOperations.tryRun(
+        CommandDispatcher.tryRun(
             () -> tryEndOffer(seller, offered, used, current.cancelled()),
             Rejection.RETURN_RESERVED,
             Rejection.ORDER_CORRECTED,

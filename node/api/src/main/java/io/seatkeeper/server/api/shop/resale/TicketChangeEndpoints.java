@@ -11,7 +11,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.NewTransfer;
@@ -160,8 +160,7 @@ final class TicketChangeEndpoints {
   }
 
   private LoadedOrder findOrder(Exchange exchange) {
-    return orders.findLatest(
-        orders.events().find(exchange), OrderEndpoints.pathReference(exchange));
+    return orders.findLatest(orders.events().find(exchange), OrderAccess.pathReference(exchange));
   }
 
   /**
@@ -174,7 +173,7 @@ final class TicketChangeEndpoints {
       Exchange exchange, @Nullable String key, boolean byRecipient) throws InterruptedException {
     EventMetadata event = orders.events().find(exchange);
     String name = exchange.param("ticket");
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     Holder holder = ticketAccess.authorise(exchange, event, reference, name, key);
     // Another node may just have stored an invitation.
     transfers.catchUp(event);

@@ -26,11 +26,12 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.waitingroom.QueueRequests;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
@@ -133,13 +134,12 @@ final class WaitingListService {
       EventMetadata home = attempt == 0 ? event : events.reload(event);
       List<T> read =
           home.shard()
-              .read(
-                  view -> {
-                    EventView seen = view.event(home.number());
-                    return seen == null
-                        ? List.<T>of()
-                        : Collections.singletonList(reading.apply(view, seen));
-                  });
+              .read(view -> {
+                EventView seen = view.event(home.number());
+                return seen == null
+                    ? List.<T>of()
+                    : Collections.singletonList(reading.apply(view, seen));
+              });
       if (!read.isEmpty()) {
         return read.getFirst();
       }
@@ -170,7 +170,7 @@ final class WaitingListService {
     }
     if (readEvent(event, (_, seen) -> seen.waitingList().header().mode()) != effectiveMode(event)) {
       // A node that lags behind must not undo a pause.
-      CommandDispatcher.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
+      ShardReads.catchUp(List.of(catalogue), CATCH_UP_TIMEOUT);
       submit(event, new SetWaitingList(event.number(), effectiveMode(event)));
     }
   }
@@ -214,7 +214,7 @@ final class WaitingListService {
 
   /** Waits until this node has the latest state of the event's entries. */
   void catchUp(EventMetadata event) {
-    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP_TIMEOUT);
+    ShardReads.catchUp(List.of(event.shard()), CATCH_UP_TIMEOUT);
   }
 
   int maxQuantity(EventMetadata event) {
@@ -392,7 +392,7 @@ final class WaitingListService {
                 new OrderMapper(archive, event.shard()).mapLines(quote.lines()),
                 quote.total(),
                 quote.currency(),
-                PriceBodies.currencyDecimals(quote.currency())));
+                Currencies.decimals(quote.currency())));
   }
 
   Reply submit(EventMetadata event, WaitingListCommand command) throws InterruptedException {

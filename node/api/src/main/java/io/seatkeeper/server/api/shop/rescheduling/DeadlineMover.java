@@ -4,6 +4,7 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
@@ -88,7 +89,7 @@ record DeadlineMover(
   void apply(EventMetadata event, List<Move> moves) throws InterruptedException {
     for (Move move : moves) {
       // Each rejection means that the order has changed, or that the cluster cannot do this yet.
-      OrderOperations.tryRun(
+      CommandDispatcher.tryRun(
           () ->
               operations.moveDeadline(
                   orders.find(event, move.order()), move.dueMillis(), move.movedMillis()),
@@ -177,14 +178,13 @@ record DeadlineMover(
     List<String> keys =
         event
             .shard()
-            .read(
-                view ->
-                    reservation.order().lines().stream()
-                        .filter(line -> line.event() != event.number())
-                        .flatMap(line -> Stream.ofNullable(view.event(line.event())))
-                        .map(EventView::key)
-                        .distinct()
-                        .toList());
+            .read(view ->
+                reservation.order().lines().stream()
+                    .filter(line -> line.event() != event.number())
+                    .flatMap(line -> Stream.ofNullable(view.event(line.event())))
+                    .map(EventView::key)
+                    .distinct()
+                    .toList());
     return keys.stream()
         .map(key -> ShowTimeParser.of(eventDetails.get(event.workspace(), key).record()))
         .flatMap(times -> Stream.ofNullable(times.starts()))

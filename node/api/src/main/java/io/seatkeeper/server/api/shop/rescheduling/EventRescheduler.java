@@ -4,6 +4,7 @@ import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.UpdateResult;
@@ -13,7 +14,6 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventTimeRules;
 import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.rescheduling.Baseline.TierOrigin;
 import io.seatkeeper.server.api.shop.rescheduling.Baseline.WithdrawnTimes;
 import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.TierMove;
@@ -243,7 +243,7 @@ public final class EventRescheduler {
     if (!pending.tiers().isEmpty()
         && pending.appliesTo(details.get(event.workspace(), event.key()).record())) {
       tiers.apply(event, pending.tiers());
-      OrderOperations.tryRun(
+      CommandDispatcher.tryRun(
           () ->
               followUps.store(
                   event.workspace(), event.key(), stored.revision(), pending.withoutTiers()),

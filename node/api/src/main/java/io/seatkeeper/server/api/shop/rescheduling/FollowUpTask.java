@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.rescheduling;
 
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
@@ -11,7 +12,6 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventSchedule;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -49,7 +49,7 @@ record FollowUpTask(
     } else {
       // A request that changes the document meanwhile takes over its work, and causes another
       // visit.
-      OrderOperations.tryRun(
+      CommandDispatcher.tryRun(
           () -> {
             finish(visit, stored, show);
             return true;

@@ -8,6 +8,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.rescheduling.Baseline.TierOrigin;
 import io.seatkeeper.server.api.shop.rescheduling.PendingFollowUp.TierMove;
@@ -124,18 +125,17 @@ record TierMover(CommandDispatcher dispatcher, TimeSource time) {
   }
 
   private static Prices latestPrices(EventMetadata event) {
-    CommandDispatcher.catchUp(List.of(event.shard()), CATCH_UP);
+    ShardReads.catchUp(List.of(event.shard()), CATCH_UP);
     return event.read((_, seen) -> seen.prices());
   }
 
   private static TicketType move(TicketType type, List<TierMove> moves) {
     Tier tier = type.tier();
     return moves.stream()
-        .filter(
-            move ->
-                move.ticketType().equals(type.key())
-                    && move.from() == tier.fromWallMillis()
-                    && move.until() == tier.untilWallMillis())
+        .filter(move ->
+            move.ticketType().equals(type.key())
+                && move.from() == tier.fromWallMillis()
+                && move.until() == tier.untilWallMillis())
         .findFirst()
         .map(move -> new Tier(tier.quantity(), move.newFrom(), move.newUntil(), tier.after()))
         .map(moved -> new TicketType(type.key(), type.name(), moved))

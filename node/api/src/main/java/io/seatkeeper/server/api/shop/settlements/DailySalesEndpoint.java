@@ -8,9 +8,9 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DailySales;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.DayOfSales;
@@ -63,7 +63,7 @@ final class DailySalesEndpoint {
                   line.quantity(),
                   line.amount(),
                   order.currency(),
-                  PriceBodies.currencyDecimals(order.currency()));
+                  Currencies.decimals(order.currency()));
           sources.add(order, line);
           days.merge(day + order.currency(), sold, DailySalesEndpoint::sum);
           types.merge(

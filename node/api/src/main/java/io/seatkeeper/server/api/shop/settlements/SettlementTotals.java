@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.settlements;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
 import io.seatkeeper.server.api.shop.receipts.PaidOrders.Account;
@@ -208,7 +208,7 @@ final class SettlementTotals {
     long moved = money.values().stream().mapToLong(each -> each.taken() - each.returned()).sum();
     return new BooksSheet(
         currency,
-        Math.max(0, PriceBodies.currencyDecimals(currency)),
+        Math.max(0, Currencies.decimals(currency)),
         rows.entrySet().stream()
             .filter(row -> !row.getValue().equals(BooksSums.NONE))
             .map(row -> toRow(row.getKey(), row.getValue()))

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.settlements;
 
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.shop.settlements.SettlementBodies.SourceSales;
 import io.seatkeeper.server.text.OrderSource;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class SourceTotals {
             line.quantity(),
             line.amount(),
             order.currency(),
-            PriceBodies.currencyDecimals(order.currency())),
+            Currencies.decimals(order.currency())),
         SourceTotals::sum);
   }
 

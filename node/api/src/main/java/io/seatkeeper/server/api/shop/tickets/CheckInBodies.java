@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.shop.tickets;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
-import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.auth.ScannerTokenSigner;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
@@ -44,7 +44,7 @@ public final class CheckInBodies {
       @ApiDoc(
               "When the scanner token expires, in ISO 8601; defaults to some hours after the last"
                   + " event.")
-          @FieldLimits(min = 1, max = SaleRequests.MAX_TIME)
+          @FieldLimits(min = 1, max = ApiTimes.MAX_TIME)
           @Nullable String until) {}
 
   /** An issued scanner token. */

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.shop.tickets;
 
-import io.seatkeeper.server.api.inventory.salesrules.SaleScheduleBuilder;
+import io.seatkeeper.server.api.inventory.context.ApiTimes;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class ScannerTokenExpiry {
       Instant last = checkInEnds.stream().max(Instant::compareTo).orElse(now);
       return last.isAfter(now) ? last : now.plus(DEFAULT_LIFETIME);
     }
-    Instant until = Instant.ofEpochMilli(SaleScheduleBuilder.parseMillis(wanted, "/until"));
+    Instant until = Instant.ofEpochMilli(ApiTimes.parseMillis(wanted, "/until"));
     if (!until.isAfter(now) || until.isAfter(now.plus(MAX_LIFETIME))) {
       throw Problems.invalidValue(
           "/until", "A scanner token must expire in the future, within two years.");

@@ -10,7 +10,7 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
-import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrderAccess;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -55,7 +55,7 @@ record TicketHolderEndpoint(
   }
 
   private ApiResponse list(Exchange exchange) {
-    String reference = OrderEndpoints.pathReference(exchange);
+    String reference = OrderAccess.pathReference(exchange);
     LoadedOrder found = orders.find(orders.findEvent(exchange, reference), reference);
     return ApiResponse.json(200, new ListBuilder(found).build());
   }

@@ -8,12 +8,12 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
+import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
@@ -409,9 +409,7 @@ public final class TicketService {
       return line == null || order == null || line.amount() == 0
           ? null
           : new TicketPrice(
-              line.price() + line.fee(),
-              order.currency(),
-              PriceBodies.currencyDecimals(order.currency()));
+              line.price() + line.fee(), order.currency(), Currencies.decimals(order.currency()));
     }
 
     private String signedCode(TicketEventDetails event, TicketPlace place) {

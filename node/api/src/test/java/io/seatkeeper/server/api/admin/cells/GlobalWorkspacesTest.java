@@ -7,6 +7,7 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.workspace.WorkspaceKey;
 import io.seatkeeper.core.workspace.WorkspaceView;
+import io.seatkeeper.server.api.inventory.context.KeyReplacementSteps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class GlobalWorkspacesTest {
 
     for (int step = 0; step < 10; step++) {
       workspace =
-          switch (GlobalWorkspaces.nextStep(workspace, wanted)) {
+          switch (KeyReplacementSteps.nextStep(workspace, wanted)) {
             case Command.AddKey add ->
                 workspace.withKey(
                     new WorkspaceKey(add.name(), add.secret(), add.keyHash(), 0, add.role()));
