@@ -11,6 +11,7 @@ import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.shows.DraftPosters;
 import io.seatkeeper.server.api.inventory.shows.EventListingCache;
 import io.seatkeeper.server.api.inventory.texts.CustomTextStore;
@@ -48,13 +49,14 @@ public final class Api implements AutoCloseable {
    */
   public Api(
       ApiContext context,
+      Restores restores,
       ApiKeyCache keys,
       NodeCondition condition,
       IntegrationFileSettings fileSettings,
       Duration handover) {
     this.context = context;
     this.keys = keys;
-    features = new FeatureGraph(context, keys, condition, fileSettings, handover);
+    features = new FeatureGraph(context, restores, keys, condition, fileSettings, handover);
     throttle =
         new RushThrottle(context.shards(), context.metrics(), context.background(), context.time());
     context.readModel().start(context.scheduler(), context.metrics());
@@ -65,7 +67,7 @@ public final class Api implements AutoCloseable {
     features.setup().start(context.scheduler());
     quarantine =
         new Quarantine(
-            context.restores(),
+            restores,
             context.scheduler(),
             features.features().stream()
                 .filter(feature -> feature != features.setup() && feature != features.signingKeys())

@@ -5,6 +5,7 @@ import io.seatkeeper.server.api.admin.archive.ArchiveFeature;
 import io.seatkeeper.server.api.admin.cells.CellsFeature;
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.events.EventsFeature;
+import io.seatkeeper.server.api.admin.events.SaleScheduleFeature;
 import io.seatkeeper.server.api.admin.health.NodeCondition;
 import io.seatkeeper.server.api.admin.idempotency.PersonalFields;
 import io.seatkeeper.server.api.admin.imports.ListImportsFeature;
@@ -12,6 +13,7 @@ import io.seatkeeper.server.api.admin.kinds.StoredData;
 import io.seatkeeper.server.api.admin.moves.CellMover;
 import io.seatkeeper.server.api.admin.moves.MovesFeature;
 import io.seatkeeper.server.api.admin.overview.OverviewFeature;
+import io.seatkeeper.server.api.admin.reconciliation.PendingSaleBlocks;
 import io.seatkeeper.server.api.admin.restore.RestoreFeature;
 import io.seatkeeper.server.api.admin.runs.RunsFeature;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioFeature;
@@ -20,15 +22,22 @@ import io.seatkeeper.server.api.admin.setup.SetupFeature;
 import io.seatkeeper.server.api.admin.signing.SigningKeysFeature;
 import io.seatkeeper.server.api.admin.staff.StaffFeature;
 import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
+import io.seatkeeper.server.api.inventory.appearance.ListingFeature;
 import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
+import io.seatkeeper.server.api.inventory.context.HomeAssignment;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
+import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.prices.PricesFeature;
-import io.seatkeeper.server.api.inventory.salesrules.SalesRulesFeature;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.seats.SeatsFeature;
 import io.seatkeeper.server.api.inventory.shows.DraftPosters;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.shows.EventListingCache;
+import io.seatkeeper.server.api.inventory.shows.PicturesFeature;
 import io.seatkeeper.server.api.inventory.texts.CustomTextStore;
 import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChangeStore;
+import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.waitingroom.WaitingRoomFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
@@ -36,6 +45,7 @@ import io.seatkeeper.server.api.shop.baskets.BasketsFeature;
 import io.seatkeeper.server.api.shop.buyers.BuyersFeature;
 import io.seatkeeper.server.api.shop.changes.ChangesFeature;
 import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.shop.mails.AbandonedMails;
 import io.seatkeeper.server.api.shop.mails.MailsFeature;
 import io.seatkeeper.server.api.shop.messages.MessagesFeature;
 import io.seatkeeper.server.api.shop.orders.OrdersFeature;
@@ -47,16 +57,17 @@ import io.seatkeeper.server.api.shop.rescheduling.ReschedulingFeature;
 import io.seatkeeper.server.api.shop.settlements.SettlementsFeature;
 import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates the features in dependency order, and passes each the services of earlier ones. */
+/** Creates the features in dependency order, and passes each the earlier ones that it needs. */
 final class FeatureGraph {
 
-  private final EventDetailsFeature details;
+  private final ListingFeature listing;
+  private final DraftPosters draftPosters;
   private final AppearanceFeature appearance;
   private final MovesFeature moves;
   private final CellsFeature cells;
@@ -69,295 +80,141 @@ final class FeatureGraph {
 
   FeatureGraph(
       ApiContext context,
+      Restores restores,
       ApiKeyCache keys,
       NodeCondition condition,
       IntegrationFileSettings fileSettings,
       Duration handover) {
-    // The inventory layer.
-    SalesRulesFeature salesRules = register(new SalesRulesFeature(context));
-    SeatsFeature seats =
-        register(
-            new SeatsFeature(
-                context,
-                salesRules.codeValidator(),
-                salesRules.saleRequests(),
-                salesRules.onlineSale()));
-    ChartsFeature charts = register(new ChartsFeature(context));
-    details =
-        register(
-            new EventDetailsFeature(
-                context, salesRules.promoCodes(), salesRules.onlineSale(), StoredData.KINDS));
-    PricesFeature prices =
-        register(new PricesFeature(context, salesRules.promoCodes(), salesRules.codeValidator()));
+    DataKinds kinds = StoredData.KINDS;
+    DocumentStore<LaterEventChanges> undecided = context.stores().of(LaterEventChanges.KIND);
+    var details = register(new EventDetailsFeature(context, new LaterEventChangeStore(undecided)));
+    register(new SaleScheduleFeature(context, details));
+    var prices = register(new PricesFeature(context));
+    var seats = register(new SeatsFeature(context, prices));
+    var charts = register(new ChartsFeature(context));
+    var pictures = register(new PicturesFeature(context, kinds));
     texts = register(new CustomTextsFeature(context));
-    PageTexts pageTexts = texts.texts().pageTexts();
-    appearance = register(new AppearanceFeature(context, details.profiles(), pageTexts));
+    appearance = register(new AppearanceFeature(context, pictures, texts));
+    listing = register(new ListingFeature(context, prices, seats, details, appearance));
+    draftPosters =
+        new DraftPosters(
+            context.catalogue(),
+            context.events(),
+            context.orderIndex(),
+            listing.listings(),
+            appearance.profiles(),
+            context.cells());
     register(
         new WaitingRoomFeature(
-            context,
-            salesRules.promoCodes(),
-            details.cancellations(),
-            details.profiles(),
-            pageTexts,
-            fileSettings.webhooks()));
+            context, prices, details, texts, appearance, fileSettings.webhooks()));
 
-    // The shop layer.
-    OrdersFeature orders =
+    var orders = register(new OrdersFeature(context, prices, seats, details));
+    var baskets = register(new BasketsFeature(context, orders));
+    personalFields = new PersonalFields(orders.service(), baskets::ordersOf);
+    var receipts = register(new ReceiptsFeature(context, details, texts, orders));
+    var tickets = register(new TicketsFeature(context, details, texts, appearance, orders));
+    var checkout =
         register(
-            new OrdersFeature(
-                context,
-                salesRules.codeValidator(),
-                details.eventDetails(),
-                seats.holds(),
-                seats.tokens()));
-    BasketsFeature baskets =
-        register(
-            new BasketsFeature(context, orders.orders(), orders.operations(), orders.opener()));
-    personalFields = new PersonalFields(orders.orders(), baskets::ordersOf);
-    ReceiptsFeature receipts =
-        register(
-            new ReceiptsFeature(
-                context, details.eventDetails(), pageTexts, orders.orders(), orders.retention()));
-    TicketsFeature tickets =
-        register(
-            new TicketsFeature(
-                context,
-                details.eventDetails(),
-                details.cancellations(),
-                details.profiles(),
-                pageTexts,
-                orders.orders()));
-    CheckoutFeature checkout =
-        register(
-            new CheckoutFeature(
-                context,
-                salesRules.checkoutSettings(),
-                details.eventDetails(),
-                details.profiles(),
-                pageTexts,
-                orders.orders(),
-                orders.retention(),
-                receipts.sellers(),
-                tickets.holders()));
+            new CheckoutFeature(context, details, texts, appearance, orders, receipts, tickets));
     payments =
-        register(
-            new PaymentsFeature(
-                context,
-                salesRules.checkoutSettings(),
-                salesRules.onlineSale(),
-                details.eventDetails(),
-                details.cancellations(),
-                orders.orders(),
-                orders.paymentOrders(),
-                orders.paymentProcessor(),
-                orders.operations(),
-                orders.requiredDetails(),
-                receipts.sellers(),
-                checkout.checkoutGuard(),
-                tickets.resalePolicy()));
-    register(
-        new SettlementsFeature(
-            context,
-            details.profiles(),
-            pageTexts,
-            receipts.receipts(),
-            receipts.paidOrders(),
-            payments.tills()));
+        register(new PaymentsFeature(context, seats, details, orders, receipts, tickets, checkout));
+    register(new SettlementsFeature(context, texts, appearance, receipts, payments));
+    var changes = register(new ChangesFeature(context, fileSettings.webhooks()));
 
-    ChangesFeature changes = register(new ChangesFeature(context, fileSettings.webhooks()));
-    MailsFeature mails =
+    var mailHolds = new AbandonedMails(restores, undecided, context.personalData(), context.time());
+    var mails =
         register(
             new MailsFeature(
                 context,
-                details.eventDetails(),
-                details.cancellations(),
-                details.profiles(),
-                pageTexts,
-                orders.orders(),
-                orders.orderSearch(),
-                orders.unpaidSearch(),
-                orders.retention(),
-                receipts.sellers(),
-                payments.paymentMethods(),
-                tickets.places(),
-                tickets.tickets(),
+                details,
+                texts,
+                appearance,
+                orders,
+                receipts,
+                tickets,
+                payments,
+                mailHolds,
                 keys,
                 handover));
-    register(
-        new MessagesFeature(
-            context,
-            mails.notifications(),
-            mails.messages(),
-            mails.contactMails(),
-            details.cancellations()));
-    ReschedulingFeature rescheduling =
-        register(
-            new ReschedulingFeature(
-                context,
-                details.eventDetails(),
-                details.cancellations(),
-                details.runs(),
-                orders.orders(),
-                orders.operations(),
-                payments.paymentMethods(),
-                mails.notifications()));
-    ResaleFeature resale =
+    register(new MessagesFeature(context, details, mails));
+    var rescheduling = register(new ReschedulingFeature(context, details, orders, payments, mails));
+    var resale =
         register(
             new ResaleFeature(
-                context,
-                details.eventDetails(),
-                details.cancellations(),
-                pageTexts,
-                orders.orders(),
-                orders.operations(),
-                orders.retention(),
-                payments.paymentMethods(),
-                payments.disputes(),
-                tickets.places(),
-                tickets.scans(),
-                tickets.tickets(),
-                tickets.resalePolicy(),
-                tickets.ticketAccess(),
-                tickets.holders(),
-                mails.notifications(),
-                mails.mailGuard(),
-                mails.messages(),
-                mails.contactMails(),
-                checkout.checkoutGuard(),
-                salesRules.promoCodes()));
-    BuyersFeature buyers =
+                context, prices, details, texts, orders, tickets, checkout, payments, mails));
+    var buyers =
         register(
             new BuyersFeature(
-                context,
-                orders.orders(),
-                orders.retention(),
-                receipts.receipts(),
-                tickets.scans(),
-                mails.notifications(),
-                mails.mailGuard(),
-                mails.linkRecovery(),
-                checkout.checkoutForm(),
-                checkout.checkoutGuard(),
-                checkout.consents(),
-                details.eventDetails(),
-                resale::resendTickets,
-                payments.disputes()));
+                context, details, orders, receipts, tickets, checkout, payments, mails, resale));
 
-    // The admin layer.
-    cells = register(new CellsFeature(context, keys, StoredData.KINDS));
+    cells = register(new CellsFeature(context, buyers, keys, kinds, restores));
+    HomeAssignment homes = cells.homeAssigner();
+    WorkspacePropagation propagation = cells.replicator();
     register(
         new ListImportsFeature(
-            context,
-            salesRules.promoCodes(),
-            charts.importLimiter(),
-            charts.importAnswers(),
-            details.eventDetails(),
-            orders.orders(),
-            orders.operations(),
-            orders.retention(),
-            tickets.barcodes(),
-            mails.notifications(),
-            buyers.reissuer(),
-            checkout.checkoutGuard()));
-    EventsFeature events =
+            context, prices, charts, details, orders, tickets, checkout, mails, buyers));
+    var blocks = new PendingSaleBlocks(context.catalogue(), restores, context.dispatcher());
+    var events =
         register(
             new EventsFeature(
                 context,
-                salesRules.saleBodies(),
-                salesRules.promoCodes(),
-                salesRules.checkoutSettings(),
-                salesRules.onlineSale(),
-                details.eventDetails(),
-                details.cancellations(),
-                details.pictures(),
-                details.profiles(),
-                details.listings(),
-                orders.orders(),
-                orders.requiredDetails(),
-                receipts.taxes(),
-                receipts.sellers(),
-                receipts.wordingArchive(),
-                tickets.resalePolicy(),
-                payments.tills(),
-                StoredData.KINDS,
-                cells.homeAssigner(),
-                charts.chartUpdater(),
-                details.runs(),
-                rescheduling.rescheduler()));
+                prices,
+                seats,
+                charts,
+                details,
+                pictures,
+                appearance,
+                listing,
+                orders,
+                receipts,
+                tickets,
+                checkout,
+                payments,
+                rescheduling,
+                kinds,
+                blocks,
+                homes));
     register(
         new OverviewFeature(
             context.events(),
             features.stream().flatMap(feature -> feature.routes().stream()).toList()));
-    register(
-        new RunsFeature(
-            context,
-            details.eventDetails(),
-            details.cancellations(),
-            salesRules.promoCodes(),
-            prices.prices(),
-            receipts.taxes(),
-            checkout.endpoints(),
-            events.index(),
-            details.runs(),
-            rescheduling.rescheduler()));
-    register(new ArchiveFeature(context, details.eventDetails(), StoredData.KINDS));
-    register(
-        new AnalyticsFeature(context, details.eventDetails(), payments.tills(), tickets.scans()));
-    register(
-        new SeatsioFeature(
-            context,
-            charts.charts(),
-            charts.drawings(),
-            charts.chartDetails(),
-            events.deletedDocuments(),
-            events.deleter(),
-            charts.chartUpdater(),
-            cells.homeAssigner(),
-            cells.replicator()));
+    register(new RunsFeature(context, prices, details, receipts, checkout, rescheduling, events));
+    register(new ArchiveFeature(context, details, kinds));
+    register(new AnalyticsFeature(context, details, tickets, payments));
+    register(new SeatsioFeature(context, charts, events, homes, propagation));
+
     setup =
         register(
             new SetupFeature(
                 context,
-                pageTexts,
-                details.profiles(),
-                orders.orders(),
-                orders.operations(),
-                receipts.taxes(),
-                events.copier(),
-                events.deletedDocuments(),
+                texts,
+                appearance,
+                orders,
+                receipts,
+                events,
                 keys,
                 fileSettings,
                 changes::copyWebhooksToLive,
-                StoredData.KINDS,
-                cells.replicator()));
+                kinds,
+                propagation));
     register(
         new RestoreFeature(
             context,
-            orders.orders(),
-            orders.paymentOrders(),
-            orders.paymentProcessor(),
-            mails.notifications(),
-            mails.abandonedMails(),
-            resale.discardedTransfers(),
-            details.eventDetails(),
-            rescheduling.rescheduler(),
-            details.runs(),
-            charts.chartUpdater(),
-            details.cancellations(),
-            events.deleter(),
-            events.deletedDocuments()));
-    StaffFeature staff =
-        register(new StaffFeature(context, details.profiles(), pageTexts, keys, mails.mailGuard()));
-    signingKeys = register(new SigningKeysFeature(context, keys, cells.replicator()));
-    register(new NodeFeature(context, keys, condition, staff.login()));
+            charts,
+            details,
+            orders,
+            mails,
+            rescheduling,
+            resale,
+            events,
+            restores,
+            mailHolds));
+    var staff = register(new StaffFeature(context, texts, appearance, mails, keys));
+    signingKeys = register(new SigningKeysFeature(context, keys, propagation));
+    register(new NodeFeature(context, staff, keys, condition, restores));
     moves =
         register(
-            new MovesFeature(
-                context,
-                StoredData.KINDS,
-                features.stream().flatMap(feature -> feature.moveParticipants().stream()).toList(),
-                cells.replicator(),
-                changes::latestCursor));
+            new MovesFeature(context, kinds, features, cells.replicator(), changes::latestCursor));
   }
 
   private <T extends ApiFeature> T register(T feature) {
@@ -386,15 +243,15 @@ final class FeatureGraph {
   }
 
   DraftPosters draftPosters() {
-    return details.draftPosters();
+    return draftPosters;
   }
 
   EventListingCache listings() {
-    return details.listings();
+    return listing.listings();
   }
 
   CustomTextStore texts() {
-    return texts.texts();
+    return texts.store();
   }
 
   PaymentMethods paymentMethods() {

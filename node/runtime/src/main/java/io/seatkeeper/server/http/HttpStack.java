@@ -19,6 +19,7 @@ import io.seatkeeper.server.api.admin.events.LiveEndpoints;
 import io.seatkeeper.server.api.admin.moves.CellMover;
 import io.seatkeeper.server.api.admin.openapi.OpenApiEndpoints;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.waitingroom.ShopRedirectPasses;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -83,6 +84,7 @@ final class HttpStack implements AutoCloseable {
       ServerConfig config,
       Node node,
       ApiContext context,
+      Restores restores,
       ApiKeyCache keys,
       IntegrationFileSettings outside,
       DrainState drain,
@@ -95,7 +97,7 @@ final class HttpStack implements AutoCloseable {
     MetricRegistry metricRegistry = context.metrics();
     RateLimits limits = cellPort.limits();
     Duration handover = node.cluster().isPresent() ? MAIL_HANDOVER : Duration.ZERO;
-    this.api = new Api(context, keys, drain, outside, handover);
+    this.api = new Api(context, restores, keys, drain, outside, handover);
     metricRegistry.setEventLookup(api::eventNumber);
     EncodedSeatMapCache cache = new EncodedSeatMapCache(node.router(), liveThreads, time);
     this.feed =

@@ -129,10 +129,13 @@ public final class SeatkeeperServer implements AutoCloseable {
     keys.refresh();
     this.mail = new ActiveMailServer(config.mail());
     CellPort cellPort = new CellPort(config);
+    this.restores = new Restores(node.router().catalogue());
     ApiContext context =
         ApiContext.create(
             node,
             StoredData.KINDS,
+            restores,
+            restores,
             keyring,
             config.node().dataDirectory(),
             metricRegistry,
@@ -146,9 +149,10 @@ public final class SeatkeeperServer implements AutoCloseable {
     this.mover = new PlacementGroupMover(node.router(), steps, movesEveryMillis, time);
     ServerMetrics.register(mover, metricRegistry);
     this.dataDirectory = config.node().dataDirectory();
-    this.restores = context.restores();
+
     this.http =
-        new HttpStack(config, node, context, keys, outside, drain, () -> backup, tracing, cellPort);
+        new HttpStack(
+            config, node, context, restores, keys, outside, drain, () -> backup, tracing, cellPort);
     writeOperatorKey(config.host(), operatorKey);
     if (delivered) {
       keysTold();
@@ -274,7 +278,7 @@ public final class SeatkeeperServer implements AutoCloseable {
    */
   public synchronized void startBackup(BackupSettings settings, String name) {
     ContinuousBackup follows =
-        ContinuousBackup.start(node, settings, name, restores::isReleased, backupKeys);
+        ContinuousBackup.start(node, settings, name, restores::mayContactOutside, backupKeys);
     BackupMetrics.register(follows, metricRegistry);
     backup = follows;
   }

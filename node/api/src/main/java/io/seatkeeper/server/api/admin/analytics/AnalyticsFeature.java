@@ -6,12 +6,12 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.server.api.inventory.export.RowBatches;
 import io.seatkeeper.server.api.inventory.export.TableDownload;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.inventory.wiring.CellExport;
-import io.seatkeeper.server.api.shop.payments.TillStore;
-import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.problem.Problems;
@@ -41,11 +41,19 @@ public final class AnalyticsFeature extends ApiFeature {
   private final Semaphore downloads = new Semaphore(1);
 
   public AnalyticsFeature(
-      ApiContext context, EventDetailsStore eventDetails, TillStore tills, ScanStore scans) {
+      ApiContext context,
+      EventDetailsFeature details,
+      TicketsFeature tickets,
+      PaymentsFeature payments) {
     this.context = context;
     this.snapshot =
         new SqlSnapshot(
-            context.shards(), context.archive(), context.time(), eventDetails, tills, scans);
+            context.shards(),
+            context.archive(),
+            context.time(),
+            details.store(),
+            payments.tills(),
+            tickets.scans());
     this.export =
         exportsOf(context)
             .define("snapshot", SnapshotRow.FORMAT, (workspace, _) -> snapshot.read(workspace));

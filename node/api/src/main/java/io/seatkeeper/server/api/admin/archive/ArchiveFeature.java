@@ -4,8 +4,7 @@ import io.seatkeeper.core.command.ArchiveCommand.Drop;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.lifecycle.DataKinds;
@@ -29,10 +28,10 @@ public final class ArchiveFeature extends ApiFeature {
   private final FinishedGroups groups;
   private final FinishedDocuments documents;
 
-  public ArchiveFeature(ApiContext context, EventDetailsStore eventDetails, DataKinds kinds) {
+  public ArchiveFeature(ApiContext context, EventDetailsFeature details, DataKinds kinds) {
     this.context = context;
     this.heap = new HeapUsage(context.shards());
-    this.groups = new FinishedGroups(eventDetails, context.stores().of(LaterEventChanges.KIND));
+    this.groups = new FinishedGroups(details.store(), details.undecided());
     this.documents = new FinishedDocuments(context.shards(), kinds, context.cells().moves());
     schedule(
         scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "archive", this::archiveFinished));

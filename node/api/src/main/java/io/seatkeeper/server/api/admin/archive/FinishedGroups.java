@@ -11,11 +11,10 @@ import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventSchedule;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.shows.UndecidedEvents;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ import java.util.function.Supplier;
  */
 final class FinishedGroups {
   private final EventDetailsStore eventDetails;
-  private final DocumentStore<LaterEventChanges> undecided;
+  private final UndecidedEvents undecided;
 
   /**
    * By shard. Saves reading the audit log of an event that has not changed since the last round.
@@ -49,7 +48,7 @@ final class FinishedGroups {
     }
   }
 
-  FinishedGroups(EventDetailsStore eventDetails, DocumentStore<LaterEventChanges> undecided) {
+  FinishedGroups(EventDetailsStore eventDetails, UndecidedEvents undecided) {
     this.undecided = undecided;
     this.eventDetails = eventDetails;
   }
@@ -69,18 +68,17 @@ final class FinishedGroups {
     Instant endedBefore = now.minus(delays.afterEnd());
     Instant changedBefore = now.minus(delays.afterChange());
     List<Drop> due = new ArrayList<>();
-    groups.forEach(
-        (group, its) -> {
-          if (its.stream().allMatch(event -> endTime(event, lastChange).isBefore(endedBefore))
-              && its.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
-            due.add(new ArchiveCommand.ArchiveGroup(group, 0));
-          }
-        });
+    groups.forEach((group, its) -> {
+      if (its.stream().allMatch(event -> endTime(event, lastChange).isBefore(endedBefore))
+          && its.stream().map(lastChange).allMatch(changedBefore::isAfter)) {
+        due.add(new ArchiveCommand.ArchiveGroup(group, 0));
+      }
+    });
     return due;
   }
 
   private Instant endTime(EventSummary event, Function<EventSummary, Instant> lastChange) {
-    if (!undecided.getResident(event.workspace, event.key).pending().isEmpty()) {
+    if (undecided.isUndecided(event.workspace, event.key)) {
       // It may have been postponed after a restore point, and the decision changes its sale.
       return Instant.MAX;
     }

@@ -1,8 +1,11 @@
 package io.seatkeeper.server.api.admin.cells;
 
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
+import io.seatkeeper.server.api.shop.buyers.BuyersFeature;
+import io.seatkeeper.server.api.shop.buyers.CellErasures;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.lifecycle.DataKinds;
@@ -11,12 +14,17 @@ import io.seatkeeper.server.rebalance.IdempotentCommandSender;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Wires the copying of global data and the assignment of homes. */
+/** Wires the copying of global data and erasures, and the assignment of homes. */
 public final class CellsFeature extends ApiFeature {
   private final GlobalDataReplicator replicator;
   private final HomeAssigner homeAssigner;
 
-  public CellsFeature(ApiContext context, ApiKeyCache keys, DataKinds kinds) {
+  public CellsFeature(
+      ApiContext context,
+      BuyersFeature buyers,
+      ApiKeyCache keys,
+      DataKinds kinds,
+      Restores restores) {
     Cells cells = context.cells();
     Shard catalogue = context.catalogue();
     IdempotentCommandSender sender = GlobalWriteGuard.bypass(context.dispatcher());
@@ -49,9 +57,13 @@ public final class CellsFeature extends ApiFeature {
             replicator::lagSeconds);
     if (!cells.isStandalone()) {
       RestoredPrimary restored =
-          new RestoredPrimary(cells, catalogue, context.restores(), context.homes(), replicator);
+          new RestoredPrimary(cells, catalogue, restores, context.homes(), replicator);
       cells.registry().attachment().setSteps(restored);
       context.dispatcher().addListener(restored);
+      schedule(
+          new CellErasures(
+                  cells, catalogue, context.personalData(), buyers.invoices(), context.time())
+              ::start);
     }
     if (!cells.directory().isPrimary()) {
       context.dispatcher().addListener(new GlobalWriteGuard(kinds));

@@ -13,6 +13,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.cells.GlobalData.Item;
 import io.seatkeeper.server.api.inventory.context.ShardReads;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.cell.Binary;
 import io.seatkeeper.server.cell.CellCall;
@@ -37,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * catalogue's leader compares digests every second and copies what differs, so it needs no cursor,
  * and repairs whatever a former leader left.
  */
-public final class GlobalDataReplicator {
+public final class GlobalDataReplicator implements WorkspacePropagation {
   private static final Logger LOG = LoggerFactory.getLogger(GlobalDataReplicator.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
   private static final Duration CATCH_UP = Duration.ofSeconds(2);
@@ -170,6 +171,7 @@ public final class GlobalDataReplicator {
    * In the primary cell: if the digests have changed, returns once the reachable cells have caught
    * up.
    */
+  @Override
   public void awaitPropagationSince(Map<String, Long> digests) throws InterruptedException {
     if (!digests().equals(digests)) {
       var _ =
@@ -187,6 +189,7 @@ public final class GlobalDataReplicator {
   }
 
   /** Omits a type whose log is unavailable, so that the others are still copied. */
+  @Override
   public Map<String, Long> digests() throws InterruptedException {
     Map<String, Long> digests = new HashMap<>();
     for (GlobalData type : data) {

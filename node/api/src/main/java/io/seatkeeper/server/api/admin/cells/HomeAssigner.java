@@ -12,6 +12,7 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
+import io.seatkeeper.server.api.inventory.context.HomeAssignment;
 import io.seatkeeper.server.cell.CellCall;
 import io.seatkeeper.server.cell.CellCall.Empty;
 import io.seatkeeper.server.cell.Cells;
@@ -23,7 +24,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each new placement group a cell. The primary cell decides, so no key exists in two. */
-public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
+public final class HomeAssigner implements HomeAssignment, CommandDispatcher.BeforeCommand {
   private final Cells cells;
   private final ShardRouter shards;
   private final EventHomes homes;
@@ -31,16 +32,6 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
   private final CellCall<NewGroup, Assigned> assign;
   private final CellCall<Claim, Assigned> claim;
   private final CellCall<Empty, Load> load;
-
-  /**
-   * The group of an event that is about to be created.
-   *
-   * @param chartVersion 0 for the newest
-   * @param region null for any
-   */
-  @Json
-  public record NewGroup(
-      String group, String workspace, String chart, int chartVersion, @Nullable String region) {}
 
   @Json
   record Claim(String group, int cell) {}
@@ -65,7 +56,7 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
             "claim",
             Claim.class,
             Assigned.class,
-            request -> place(request.group, cells.numbered(request.cell)));
+            request -> place(request.group(), cells.numbered(request.cell)));
     this.load =
         cells.define(
             "load",
@@ -79,12 +70,12 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
     return shards.eventShards().stream().mapToInt(shard -> shard.read(ShardView::eventCount)).sum();
   }
 
-  /** Returns the number of the group's cell, which then has the chart. */
+  @Override
   public int assign(NewGroup group) throws InterruptedException {
     return assign.onPrimary(group).cell;
   }
 
-  /** Rejects a new event that asks for a region in which this cell has no node. */
+  @Override
   public void requireRegion(String region) {
     if (cells.isStandalone() || !cells.registry().regions().contains(region)) {
       throw Problems.invalidValue(
@@ -108,22 +99,21 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
   }
 
   private Assigned assignInPrimary(NewGroup request) throws InterruptedException {
-    Integer existing = homes.findLatest(request.group);
+    Integer existing = homes.findLatest(request.group());
     // A group keeps its home, so a request that will fail must not choose one.
     if (existing == null
         && shards
             .catalogue()
-            .read(
-                view ->
-                    view.chart(request.workspace, request.chart, request.chartVersion) == null)) {
-      throw Problem.of(Rejection.CHART_UNKNOWN, request.chart).toException();
+            .read(view ->
+                view.chart(request.workspace(), request.chart(), request.chartVersion()) == null)) {
+      throw Problem.of(Rejection.CHART_UNKNOWN, request.chart()).toException();
     }
-    Cell cell = existing == null ? leastLoaded(request.region) : cells.numbered(existing);
+    Cell cell = existing == null ? leastLoaded(request.region()) : cells.numbered(existing);
     if (cell.number() == Cell.PRIMARY) {
       return new Assigned(Cell.PRIMARY);
     }
     replicator.awaitPropagation(cell);
-    return place(request.group, cell);
+    return place(request.group(), cell);
   }
 
   private Assigned place(String group, Cell cell) {
@@ -159,9 +149,8 @@ public final class HomeAssigner implements CommandDispatcher.BeforeCommand {
         .filter(each -> !each.getValue().retiring)
         .min(
             // A cell that spans regions stores the event in the others too.
-            Comparator.comparing(
-                    (Map.Entry<Cell, Load> each) ->
-                        region != null && each.getKey().regions().size() > 1)
+            Comparator.comparing((Map.Entry<Cell, Load> each) ->
+                    region != null && each.getKey().regions().size() > 1)
                 .thenComparing(sturdiestFirst)
                 .thenComparingInt(each -> each.getValue().events))
         .orElseThrow(() -> Cells.unavailable(candidates.getFirst()).toException())

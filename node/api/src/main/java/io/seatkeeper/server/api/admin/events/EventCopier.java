@@ -25,10 +25,10 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
 import io.seatkeeper.server.api.inventory.salesrules.EventPromoCodes;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.shows.CopyPlanner;
@@ -140,7 +140,10 @@ public final class EventCopier {
       for (int object = 0; object < event.venue().objectCount(); object++) {
         Boolean forSale = event.forSale(object) ? null : Boolean.FALSE;
         String block = event.blockReason(object);
-        String reason = block.isEmpty() || LaterSale.isBlockReason(block) ? null : block;
+        String reason =
+            block.isEmpty() || block.startsWith(PendingDecisions.BLOCK_REASON_PREFIX)
+                ? null
+                : block;
         String channel = event.channel(object).isEmpty() ? null : event.channel(object);
         List<ChannelCapacity> parts =
             event.venue().areaOf(object) < 0 ? null : channelCapacities(event.allotments(object));
@@ -263,10 +266,9 @@ public final class EventCopier {
       RequestKey first = exchange.keys().requestKey(group, null, next);
       return event
           .shard()
-          .read(
-              view ->
-                  view.outcomeOf(first) instanceof EventCreated created
-                      && created.event() == event.number());
+          .read(view ->
+              view.outcomeOf(first) instanceof EventCreated created
+                  && created.event() == event.number());
     }
 
     @Override

@@ -19,13 +19,13 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.admin.cells.HomeAssigner;
 import io.seatkeeper.server.api.admin.events.EventResponses.Event;
 import io.seatkeeper.server.api.admin.events.EventResponses.EventRules;
 import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.HomeAssignment;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
@@ -56,7 +56,7 @@ public final class EventEndpoints {
       Pattern.compile("[a-z0-9][a-z0-9_-]{0,63}(\\.[a-z0-9][a-z0-9_-]{0,63})?");
 
   private final ShardRouter shards;
-  private final HomeAssigner homeAssigner;
+  private final HomeAssignment homeAssigner;
   private final EventDirectory events;
   private final CommandDispatcher dispatcher;
   private final EventShardAssigner assigner;
@@ -79,7 +79,7 @@ public final class EventEndpoints {
       EventDetailsStore eventDetails,
       EventCancellationStore cancellations,
       EventChartUpdater updater,
-      HomeAssigner homeAssigner) {
+      HomeAssignment homeAssigner) {
     this.homeAssigner = homeAssigner;
     this.shards = shards;
     this.events = events;
@@ -126,7 +126,7 @@ public final class EventEndpoints {
   private int chooseHome(Exchange exchange) throws InterruptedException {
     EventRequests.NewEvent body = parseNewEvent(exchange);
     return homeAssigner.assign(
-        new HomeAssigner.NewGroup(
+        new HomeAssignment.NewGroup(
             EventDirectory.groupOf(body.key()),
             exchange.credential().workspace(),
             body.chart(),
@@ -186,9 +186,8 @@ public final class EventEndpoints {
     WorkspaceScope scope = WorkspaceScope.of(caller);
     // A moving event is briefly on two shards; the target has the higher version.
     return shards.eventShards().stream()
-        .flatMap(
-            shard ->
-                Stream.ofNullable(shard.read(view -> EventSnapshot.of(scope.findEvent(view, key)))))
+        .flatMap(shard ->
+            Stream.ofNullable(shard.read(view -> EventSnapshot.of(scope.findEvent(view, key)))))
         .reduce(EventSnapshot::newerOf)
         .filter(_ -> shards.hasEvent(key))
         .map(snapshot -> toResponse(snapshot, caller.workspace(), caller.mode()));

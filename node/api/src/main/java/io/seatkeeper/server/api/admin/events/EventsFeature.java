@@ -1,35 +1,27 @@
 package io.seatkeeper.server.api.admin.events;
 
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.admin.cells.HomeAssigner;
-import io.seatkeeper.server.api.admin.reconciliation.PendingSaleBlocks;
-import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
+import io.seatkeeper.server.api.inventory.appearance.ListingFeature;
+import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.HomeAssignment;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
+import io.seatkeeper.server.api.inventory.prices.PricesFeature;
+import io.seatkeeper.server.api.inventory.seats.SeatsFeature;
 import io.seatkeeper.server.api.inventory.shows.CopyPlanner;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.EventListingCache;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.inventory.shows.PictureStore;
-import io.seatkeeper.server.api.inventory.shows.RunSchedule;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.inventory.shows.PicturesFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.payments.TillStore;
-import io.seatkeeper.server.api.shop.receipts.ReceiptWordingArchive;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.shop.receipts.TaxStore;
-import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
-import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
+import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.shop.rescheduling.ReschedulingFeature;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.lifecycle.DataKinds;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 
 /** The routes for events as a whole, including the data that other features attach to them. */
 public final class EventsFeature extends ApiFeature {
@@ -40,95 +32,97 @@ public final class EventsFeature extends ApiFeature {
 
   public EventsFeature(
       ApiContext context,
-      SaleBodies saleBodies,
-      PromoCodeStore promoCodes,
-      DocumentStore<CheckoutSettings> checkoutSettings,
-      OnlineSaleGate onlineSale,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      PictureStore pictures,
-      OrganiserProfileStore profiles,
-      EventListingCache listings,
-      OrderService orders,
-      DocumentStore<AskedOfBuyers> requiredDetails,
-      TaxStore taxes,
-      SellerEndpoints sellers,
-      ReceiptWordingArchive wordingArchive,
-      ResalePolicy resale,
-      TillStore tills,
+      PricesFeature prices,
+      SeatsFeature seats,
+      ChartsFeature charts,
+      EventDetailsFeature details,
+      PicturesFeature pictures,
+      AppearanceFeature appearance,
+      ListingFeature listing,
+      OrdersFeature orders,
+      ReceiptsFeature receipts,
+      TicketsFeature tickets,
+      CheckoutFeature checkout,
+      PaymentsFeature payments,
+      ReschedulingFeature rescheduling,
       DataKinds kinds,
-      HomeAssigner homeAssigner,
-      EventChartUpdater chartUpdater,
-      RunSchedule runs,
-      EventRescheduler rescheduler) {
+      UndeleteListener undeleteListener,
+      HomeAssignment homeAssigner) {
     ShardRouter shards = context.shards();
-    EventDirectory events = context.events();
+    EventDirectory directory = context.events();
     CommandDispatcher dispatcher = context.dispatcher();
     SetupListener setups = context.setupListener();
-    deletedDocuments = new DeletedEventDocuments(shards, events, dispatcher, tills, kinds);
+    deletedDocuments =
+        new DeletedEventDocuments(shards, directory, dispatcher, payments.tills(), kinds);
     schedule(deletedDocuments::start);
     dispatcher.addListener(new DocumentQuota(kinds));
     EventEndpoints endpoints =
         new EventEndpoints(
             shards,
-            events,
+            directory,
             dispatcher,
             setups,
             context.metrics().doubleSaleDetector(),
             deletedDocuments,
-            requiredDetails,
-            eventDetails,
-            cancellations,
-            chartUpdater,
+            orders.requiredDetails(),
+            details.store(),
+            details.cancellations(),
+            charts.chartUpdater(),
             homeAssigner);
     addRoutes(endpoints.routes());
-    index = new EventIndex(shards, context.readModel(), eventDetails);
+    index = new EventIndex(shards, context.readModel(), details.store());
     addRoutes(new EventListEndpoints(index, endpoints, context.time()).routes());
-    deleter = new EventDeleter(dispatcher, eventDetails, context.time());
-    PendingSaleBlocks blocks =
-        new PendingSaleBlocks(shards.catalogue(), context.restores(), dispatcher);
+    deleter = new EventDeleter(dispatcher, details.store(), context.time());
     addRoutes(
         new DeletionEndpoints(
-                shards, events, dispatcher, eventDetails, deletedDocuments, blocks, deleter)
+                shards,
+                directory,
+                dispatcher,
+                details.store(),
+                deletedDocuments,
+                undeleteListener,
+                deleter)
             .routes());
-    addRoutes(new SaleEndpoints(events, dispatcher, saleBodies, eventDetails).routes());
+
     copier =
         new EventCopier(
-            new EventShardAssigner(shards, events, dispatcher, setups),
+            new EventShardAssigner(shards, directory, dispatcher, setups),
             dispatcher,
             setups,
-            eventDetails,
-            promoCodes,
-            taxes,
+            details.store(),
+            prices.promoCodes(),
+            receipts.taxes(),
             context.stores(),
             kinds,
-            new CopyPlanner(events, eventDetails, runs),
-            rescheduler,
+            new CopyPlanner(directory, details.store(), details.runs()),
+            rescheduling.rescheduler(),
             context.time());
     addRoutes(
         new EventDetailsEndpoints(
-                events,
-                eventDetails,
-                cancellations,
-                pictures,
-                profiles,
-                listings,
-                checkoutSettings,
-                onlineSale,
-                sellers,
+                directory,
+                details.store(),
+                details.cancellations(),
+                pictures.store(),
+                appearance.profiles(),
+                listing.listings(),
+                checkout.settings(),
+                seats.onlineSale(),
+                receipts.sellers(),
                 copier,
-                rescheduler,
-                resale,
+                rescheduling.rescheduler(),
+                tickets.resalePolicy(),
                 context.time())
             .routes());
     addRoutes(
-        new RebookingOptions(shards, orders, eventDetails, cancellations, context.time()).route());
+        new RebookingOptions(
+                shards, orders.service(), details.store(), details.cancellations(), context.time())
+            .route());
     addRoutes(
         new UnusedChartVersionsEndpoint(
-                context.shards(), context.dispatcher(), wordingArchive, context.cells())
+                context.shards(), context.dispatcher(), receipts.wordingArchive(), context.cells())
             .route());
     addRoutes(new ReportEndpoint(context.archive()).routes());
-    addRoutes(new AuditEndpoint(events, shards).routes());
+    addRoutes(new AuditEndpoint(directory, shards).routes());
   }
 
   public EventCopier copier() {

@@ -1,45 +1,39 @@
 package io.seatkeeper.server.api.admin.imports;
 
-import io.seatkeeper.server.api.inventory.charts.ImportAnswerStore;
-import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
+import io.seatkeeper.server.api.inventory.prices.PricesFeature;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.buyers.OrderReissuer;
-import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.tickets.ImportedBarcodeStore;
+import io.seatkeeper.server.api.shop.buyers.BuyersFeature;
+import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.shop.mails.MailsFeature;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import java.util.List;
 
 /** Imports of guest lists and members' codes. */
 public final class ListImportsFeature extends ApiFeature {
   public ListImportsFeature(
       ApiContext context,
-      PromoCodeStore promoCodes,
-      ImportLimiter importLimiter,
-      ImportAnswerStore answers,
-      EventDetailsStore eventDetails,
-      OrderService orders,
-      OrderOperations operations,
-      BuyerRetentionPolicy retention,
-      ImportedBarcodeStore barcodes,
-      NotificationService notifications,
-      OrderReissuer reissuer,
-      CheckoutGuard checkoutGuard) {
+      PricesFeature prices,
+      ChartsFeature charts,
+      EventDetailsFeature details,
+      OrdersFeature orders,
+      TicketsFeature tickets,
+      CheckoutFeature checkout,
+      MailsFeature mails,
+      BuyersFeature buyers) {
     PromoCodeImportEndpoint codes =
         new PromoCodeImportEndpoint(
             context.personalData(),
             context.events(),
             context.time(),
-            promoCodes,
-            eventDetails,
-            retention,
-            importLimiter,
-            answers);
+            prices.promoCodes(),
+            details.store(),
+            orders.retention(),
+            charts.importLimiter(),
+            charts.importAnswers());
     GuestListImportEndpoint guests =
         new GuestListImportEndpoint(
             context.catalogue(),
@@ -47,15 +41,15 @@ public final class ListImportsFeature extends ApiFeature {
             context.events(),
             context.dispatcher(),
             context.time(),
-            orders,
-            operations,
-            retention,
-            notifications,
-            reissuer,
-            checkoutGuard,
-            barcodes,
-            importLimiter,
-            answers,
+            orders.service(),
+            orders.operations(),
+            orders.retention(),
+            mails.notifications(),
+            buyers.reissuer(),
+            checkout.checkoutGuard(),
+            tickets.barcodes(),
+            charts.importLimiter(),
+            charts.importAnswers(),
             new GuestRemovalStore(context.stores()));
     // Each has two paths: more parameters on the older one would change the signatures of generated
     // clients.

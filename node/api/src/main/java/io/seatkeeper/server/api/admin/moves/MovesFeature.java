@@ -1,14 +1,18 @@
 package io.seatkeeper.server.api.admin.moves;
 
 import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
+import io.seatkeeper.server.api.inventory.prices.MovingCodeHolders;
+import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.cell.MoveParticipant;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.ticketing.personaldata.GroupFences;
+import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Wires both ends of moves between cells. */
 public final class MovesFeature extends ApiFeature {
@@ -17,10 +21,19 @@ public final class MovesFeature extends ApiFeature {
   public MovesFeature(
       ApiContext context,
       DataKinds kinds,
-      List<MoveParticipant> participants,
+      List<ApiFeature> features,
       GlobalDataReplicator replicator,
       Supplier<String> feedCursor) {
     Cells cells = context.cells();
+    MoveParticipant codeHolders =
+        new MovingCodeHolders(
+            context.stores().of(PromoCodeStore.KIND),
+            new PromoCodeHolderStore(context.personalData()));
+    List<MoveParticipant> participants =
+        Stream.concat(
+                Stream.of(codeHolders),
+                features.stream().flatMap(feature -> feature.moveParticipants().stream()))
+            .toList();
     MoveLog log = new MoveLog(context.shards(), cells.moves());
     GroupFences fences = context.personalData().fences();
     GroupDocuments documents = new GroupDocuments(kinds, cells.moves());

@@ -6,6 +6,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.admin.events.UndeleteListener;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.ShardReads;
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Corrects the blocks of an event that has missed decisions on its later sales. */
-public final class PendingSaleBlocks {
+public final class PendingSaleBlocks implements UndeleteListener {
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   private final Shard catalogue;
@@ -36,6 +37,7 @@ public final class PendingSaleBlocks {
   }
 
   /** A deleted event can be neither blocked nor unblocked, so both are done now. Idempotent. */
+  @Override
   public void afterUndelete(EventMetadata event) throws InterruptedException {
     if (restores.latest() != null) {
       ShardReads.catchUp(List.of(catalogue), CATCH_UP);

@@ -31,6 +31,7 @@ import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.undecided.EventChange;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges.LaterCapacity;
+import io.seatkeeper.server.api.shop.mails.AbandonedMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
 import io.seatkeeper.server.problem.ProblemException;
@@ -60,6 +61,7 @@ record PendingEventChanges(
     EventCancellationStore cancellations,
     EventDeleter deleter,
     DeletedEventDocuments deletedDocuments,
+    AbandonedMails abandonedMails,
     NotificationService notifications) {
 
   /** The later times are complete, so none of them moves with the start. */
@@ -202,7 +204,7 @@ record PendingEventChanges(
     if (cancellations.find(event.workspace(), event.key()) == null
         && Stream.of(EventChange.values())
             .anyMatch(each -> each.separates(current, decided.later()))) {
-      notifications.retractAbandonedChange(event, decided, current);
+      abandonedMails.retractChange(event, decided, current, notifications);
     }
   }
 
@@ -333,10 +335,9 @@ record PendingEventChanges(
   private String delete(EventMetadata event) throws InterruptedException {
     if (laterSales
         .listPending(event.workspace())
-        .anyMatch(
-            sale ->
-                sale.event() == event.number()
-                    || sale.places().stream().anyMatch(place -> place.event() == event.number()))) {
+        .anyMatch(sale ->
+            sale.event() == event.number()
+                || sale.places().stream().anyMatch(place -> place.event() == event.number()))) {
       return "Apply or discard the event's later sales first.";
     }
     deletedDocuments.requireDeletable(event);

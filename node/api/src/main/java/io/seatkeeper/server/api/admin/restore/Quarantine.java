@@ -43,7 +43,7 @@ public final class Quarantine implements AutoCloseable {
   }
 
   private void startIfReleased() {
-    if (!started && restores.isReleased()) {
+    if (!started && restores.mayContactOutside()) {
       started = true;
       starts.forEach(start -> start.accept(scheduler));
     } else if (!warned && restores.wasQuarantined()) {
@@ -64,18 +64,17 @@ public final class Quarantine implements AutoCloseable {
   }
 
   private Route guardRoute(Route route) {
-    return route.withEndpoint(
-        exchange -> {
-          if (restores.isQuarantined()) {
-            throw Problem.of(
-                    ProblemCode.QUARANTINED,
-                    "This cluster was restored from a backup, and is read-only until an operator"
-                        + " promotes it. Nothing was changed.")
-                .retryAfter(30)
-                .toException();
-          }
-          route.endpoint().handle(exchange);
-        });
+    return route.withEndpoint(exchange -> {
+      if (restores.isQuarantined()) {
+        throw Problem.of(
+                ProblemCode.QUARANTINED,
+                "This cluster was restored from a backup, and is read-only until an operator"
+                    + " promotes it. Nothing was changed.")
+            .retryAfter(30)
+            .toException();
+      }
+      route.endpoint().handle(exchange);
+    });
   }
 
   @Override

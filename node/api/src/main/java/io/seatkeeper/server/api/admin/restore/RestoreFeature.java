@@ -1,45 +1,36 @@
 package io.seatkeeper.server.api.admin.restore;
 
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
-import io.seatkeeper.server.api.admin.events.EventDeleter;
+import io.seatkeeper.server.api.admin.events.EventsFeature;
 import io.seatkeeper.server.api.admin.reconciliation.LaterStarts;
 import io.seatkeeper.server.api.admin.reconciliation.StoppedSaleGuard;
-import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
+import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.RunSchedule;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mails.AbandonedMails;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.mails.MailsFeature;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
 import io.seatkeeper.server.api.shop.resale.DiscardedTransfers;
-import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
-import io.seatkeeper.server.payment.PaymentOrderAccess;
-import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.api.shop.resale.ResaleFeature;
+import io.seatkeeper.server.api.shop.rescheduling.ReschedulingFeature;
 
 /** The routes, tasks and metrics of a restored cluster. */
 public final class RestoreFeature extends ApiFeature {
   public RestoreFeature(
       ApiContext context,
-      OrderService orders,
-      PaymentOrderAccess paymentOrders,
-      PaymentProcessor payments,
-      NotificationService notifications,
-      AbandonedMails abandonedMails,
-      DiscardedTransfers transfers,
-      EventDetailsStore eventDetails,
-      EventRescheduler rescheduler,
-      RunSchedule runs,
-      EventChartUpdater charts,
-      EventCancellationStore cancellations,
-      EventDeleter deleter,
-      DeletedEventDocuments deletedDocuments) {
-    Restores restores = context.restores();
+      ChartsFeature charts,
+      EventDetailsFeature details,
+      OrdersFeature orders,
+      MailsFeature mails,
+      ReschedulingFeature rescheduling,
+      ResaleFeature resale,
+      EventsFeature events,
+      Restores restores,
+      AbandonedMails abandonedMails) {
     DocumentStore<LaterEventChanges> undecided = context.stores().of(LaterEventChanges.KIND);
     context.dispatcher().addListener(new StoppedSaleGuard(undecided));
     PendingEventChanges eventChanges =
@@ -48,28 +39,29 @@ public final class RestoreFeature extends ApiFeature {
             context.events(),
             context.dispatcher(),
             restores.laterSales(),
-            eventDetails,
-            rescheduler,
-            new LaterStarts(undecided, runs),
-            charts,
-            cancellations,
-            deleter,
-            deletedDocuments,
-            notifications);
+            details.store(),
+            rescheduling.rescheduler(),
+            new LaterStarts(undecided, details.runs()),
+            charts.chartUpdater(),
+            details.cancellations(),
+            events.deleter(),
+            events.deletedDocuments(),
+            abandonedMails,
+            mails.notifications());
     addRoutes(
         new RestoreEndpoints(
                 context.catalogue(),
-                context.restores(),
+                restores,
                 context.dispatcher(),
                 new PendingSales(
                     context.shards(),
                     context.events(),
-                    context.restores(),
+                    restores,
                     context.dispatcher(),
-                    orders,
-                    notifications,
+                    orders.service(),
+                    mails.notifications(),
                     abandonedMails,
-                    transfers,
+                    new DiscardedTransfers(context.personalData(), resale.transfers()),
                     eventChanges),
                 eventChanges)
             .routes());
@@ -96,10 +88,10 @@ public final class RestoreFeature extends ApiFeature {
                 context.catalogue(),
                 restores,
                 context.payments().providers(),
-                orders,
-                paymentOrders,
-                payments)
+                orders.service(),
+                orders.paymentOrders(),
+                orders.paymentProcessor())
             ::start);
-    addMoveParticipant(context.restores().laterSales());
+    addMoveParticipant(restores.laterSales());
   }
 }

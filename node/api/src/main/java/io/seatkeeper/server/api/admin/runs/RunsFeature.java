@@ -1,50 +1,50 @@
 package io.seatkeeper.server.api.admin.runs;
 
-import io.seatkeeper.server.api.admin.events.EventIndex;
-import io.seatkeeper.server.api.inventory.prices.PriceEndpoints;
+import io.seatkeeper.server.api.admin.events.EventsFeature;
+import io.seatkeeper.server.api.inventory.prices.PricesFeature;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.RunSchedule;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.checkout.CheckoutEndpoints;
+import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.shop.payments.PaymentMethods;
-import io.seatkeeper.server.api.shop.receipts.TaxStore;
-import io.seatkeeper.server.api.shop.rescheduling.EventRescheduler;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.shop.rescheduling.ReschedulingFeature;
 
 /** The routes that list runs, compare their dates and change them together. */
 public final class RunsFeature extends ApiFeature {
   public RunsFeature(
       ApiContext context,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      PromoCodeStore promoCodes,
-      PriceEndpoints prices,
-      TaxStore taxes,
-      CheckoutEndpoints checkout,
-      EventIndex index,
-      RunSchedule runs,
-      EventRescheduler rescheduler) {
+      PricesFeature prices,
+      EventDetailsFeature details,
+      ReceiptsFeature receipts,
+      CheckoutFeature checkout,
+      ReschedulingFeature rescheduling,
+      EventsFeature events) {
     RunDateReader dates =
-        new RunDateReader(context.events(), eventDetails, cancellations, context.time());
+        new RunDateReader(
+            context.events(), details.store(), details.cancellations(), context.time());
     DateSettingsStore settings =
         new DateSettingsStore(
             context.dispatcher(),
-            eventDetails.documents(),
-            rescheduler,
+            details.store().documents(),
+            rescheduling.rescheduler(),
             context.stores().of(CheckoutBodies.SETTINGS),
             context.stores().of(PaymentMethods.KIND),
-            promoCodes,
-            prices,
-            taxes,
-            checkout,
+            prices.promoCodes(),
+            prices.endpoints(),
+            receipts.taxes(),
+            checkout.endpoints(),
             context.time());
     addRoutes(
         new RunEndpoints(
-                context.shards(), context.events(), context.dispatcher(), runs, dates, settings)
+                context.shards(),
+                context.events(),
+                context.dispatcher(),
+                details.runs(),
+                dates,
+                settings)
             .routes());
-    addRoutes(new RunListEndpoint(index, dates, eventDetails, context.time()).route());
+    addRoutes(new RunListEndpoint(events.index(), dates, details.store(), context.time()).route());
   }
 }

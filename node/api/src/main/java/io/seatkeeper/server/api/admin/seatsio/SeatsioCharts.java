@@ -9,7 +9,6 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
-import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.admin.seatsio.SeatsioEventList.EventSummary;
 import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
 import io.seatkeeper.server.api.inventory.charts.ChartEndpoints;
@@ -17,6 +16,7 @@ import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
 import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.cell.CellCall;
@@ -50,7 +50,7 @@ final class SeatsioCharts {
   private static final List<String> UNSUPPORTED_LISTS = List.of("tags", "archive");
 
   private final Shard catalogue;
-  private final GlobalDataReplicator replicator;
+  private final WorkspacePropagation propagation;
   private final SeatsioEventList eventList;
   private final SeatsioHomes homes;
   private final SeatsioEvents events;
@@ -85,8 +85,8 @@ final class SeatsioCharts {
       Cells cells,
       SeatsioHomes homes,
       SeatsioEventList eventList,
-      GlobalDataReplicator replicator) {
-    this.replicator = replicator;
+      WorkspacePropagation propagation) {
+    this.propagation = propagation;
     this.eventList = eventList;
     this.homes = homes;
     this.events = events;
@@ -149,9 +149,8 @@ final class SeatsioCharts {
     boolean tagged = !SeatsioRequest.queryValues(exchange, "tag").isEmpty();
     List<ChartView> charts =
         catalogue.read(view -> view.charts(workspace)).stream()
-            .filter(
-                chart ->
-                    !tagged && chart.summary().name().toLowerCase(Locale.ROOT).contains(filter))
+            .filter(chart ->
+                !tagged && chart.summary().name().toLowerCase(Locale.ROOT).contains(filter))
             .sorted(Comparator.comparingLong(this::id).reversed())
             .toList();
     return SeatsioPagination.pageById(
@@ -283,7 +282,7 @@ final class SeatsioCharts {
               + " /v1/charts/{chart}/drawing.");
     }
     if (divided) {
-      replicator.awaitPropagationSince(Map.of());
+      propagation.awaitPropagationSince(Map.of());
     }
     int published = find(exchange).version();
     for (EventSummary event : eventList.all(chart.workspace())) {

@@ -1,13 +1,9 @@
 package io.seatkeeper.server.api.admin.seatsio;
 
-import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
-import io.seatkeeper.server.api.admin.cells.HomeAssigner;
-import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
-import io.seatkeeper.server.api.admin.events.EventDeleter;
-import io.seatkeeper.server.api.inventory.charts.ChartDetailsStore;
-import io.seatkeeper.server.api.inventory.charts.ChartEndpoints;
-import io.seatkeeper.server.api.inventory.charts.DraftDrawingStore;
-import io.seatkeeper.server.api.inventory.charts.EventChartUpdater;
+import io.seatkeeper.server.api.admin.events.EventsFeature;
+import io.seatkeeper.server.api.inventory.charts.ChartsFeature;
+import io.seatkeeper.server.api.inventory.context.HomeAssignment;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 
@@ -15,22 +11,24 @@ import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 public final class SeatsioFeature extends ApiFeature {
   public SeatsioFeature(
       ApiContext context,
-      ChartEndpoints chartEndpoints,
-      DraftDrawingStore drawings,
-      ChartDetailsStore chartDetails,
-      DeletedEventDocuments deletedDocuments,
-      EventDeleter deleter,
-      EventChartUpdater chartUpdater,
-      HomeAssigner homeAssigner,
-      GlobalDataReplicator replicator) {
+      ChartsFeature charts,
+      EventsFeature events,
+      HomeAssignment homeAssigner,
+      WorkspacePropagation propagation) {
     SeatsioConfigStore configs = new SeatsioConfigStore(context.dispatcher(), context.stores());
     SeatsioHomes homes =
         new SeatsioHomes(
             context.shards(), context.cells(), context.homes(), homeAssigner, context.stores());
-    SeatsioEvents events =
+    SeatsioEvents seatsioEvents =
         new SeatsioEvents(
-            context.shards(), context.events(), context.stores(), configs, chartDetails, homes);
-    SeatsioEventList eventList = new SeatsioEventList(context.shards(), context.cells(), events);
+            context.shards(),
+            context.events(),
+            context.stores(),
+            configs,
+            charts.chartDetails(),
+            homes);
+    SeatsioEventList eventList =
+        new SeatsioEventList(context.shards(), context.cells(), seatsioEvents);
     SeatsioHoldTokens tokens =
         new SeatsioHoldTokens(
             context.shards(),
@@ -38,43 +36,47 @@ public final class SeatsioFeature extends ApiFeature {
             context.leases(),
             context.cells(),
             context.keyring());
-    SeatsioCharts charts =
+    SeatsioCharts seatsioCharts =
         new SeatsioCharts(
             context.shards(),
-            chartUpdater,
+            charts.chartUpdater(),
             context.dispatcher(),
-            events,
+            seatsioEvents,
             configs,
-            chartEndpoints,
-            drawings,
-            chartDetails,
+            charts.endpoints(),
+            charts.drawings(),
+            charts.chartDetails(),
             context.cells(),
             homes,
             eventList,
-            replicator);
+            propagation);
     addRoutes(
         new SeatsioEventEndpoints(
                 context.shards(),
                 context.setupListener(),
                 context.events(),
                 context.dispatcher(),
-                events,
+                seatsioEvents,
                 configs,
-                deletedDocuments,
-                deleter,
+                events.deletedDocuments(),
+                events.deleter(),
                 homes,
                 eventList,
                 context.time())
             .routes());
-    addRoutes(charts.routes());
-    addRoutes(new SeatsioChannels(events, configs, homes).routes());
-    addRoutes(new SeatsioForSale(events, configs, context.time(), homes, context.cells()).routes());
-    addRoutes(new SeatsioStatusLog(events, context.auditLog(), homes).routes());
+    addRoutes(seatsioCharts.routes());
+    addRoutes(new SeatsioChannels(seatsioEvents, configs, homes).routes());
+    addRoutes(
+        new SeatsioForSale(seatsioEvents, configs, context.time(), homes, context.cells())
+            .routes());
+    addRoutes(new SeatsioStatusLog(seatsioEvents, context.auditLog(), homes).routes());
     addRoutes(tokens.routes());
     addRoutes(
         new SeatsioStatusEndpoints(
-                events, new SeatsioCommandMapper(context.dispatcher(), context.leases()), homes)
+                seatsioEvents,
+                new SeatsioCommandMapper(context.dispatcher(), context.leases()),
+                homes)
             .routes());
-    addRoutes(new SeatsioReportEndpoints(events, charts, homes).routes());
+    addRoutes(new SeatsioReportEndpoints(seatsioEvents, seatsioCharts, homes).routes());
   }
 }

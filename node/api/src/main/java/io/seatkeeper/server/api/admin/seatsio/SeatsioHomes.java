@@ -8,9 +8,9 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.placement.Cell;
-import io.seatkeeper.server.api.admin.cells.HomeAssigner;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
+import io.seatkeeper.server.api.inventory.context.HomeAssignment;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
@@ -56,7 +56,7 @@ final class SeatsioHomes {
   private final ShardRouter shards;
   private final Cells cells;
   private final EventHomes homes;
-  private final HomeAssigner assigner;
+  private final HomeAssignment assigner;
   private final DocumentStore<SeatsioEvents.Outer> attributes;
   private final CellCall<Lookup, Matches> lookup;
 
@@ -83,7 +83,7 @@ final class SeatsioHomes {
       ShardRouter shards,
       Cells cells,
       EventHomes homes,
-      HomeAssigner assigner,
+      HomeAssignment assigner,
       DocumentStores stores) {
     this.shards = shards;
     this.cells = cells;
@@ -144,7 +144,7 @@ final class SeatsioHomes {
       if (chart.length() > MAX_KEY_CHARACTERS) {
         throw Problem.of(Rejection.CHART_UNKNOWN, chart).toException();
       }
-      return assigner.assign(new HomeAssigner.NewGroup(workspace, workspace, chart, 0, null));
+      return assigner.assign(new HomeAssignment.NewGroup(workspace, workspace, chart, 0, null));
     };
   }
 
@@ -243,10 +243,8 @@ final class SeatsioHomes {
     // Events from the test workspace keep its name in their keys.
     return shards.catalogue().read(ShardView::workspaces).stream()
         .map(other -> nativeKey(other.workspace(), outer))
-        .filter(
-            key ->
-                attributes.get(workspace, key).record().key().equals(outer)
-                    && isLocal(workspace, key))
+        .filter(key ->
+            attributes.get(workspace, key).record().key().equals(outer) && isLocal(workspace, key))
         .map(key -> new Match(outer, key, GONE_LIVE, self))
         .findFirst()
         .orElse(null);

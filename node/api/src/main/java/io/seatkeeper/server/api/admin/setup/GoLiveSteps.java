@@ -9,8 +9,8 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.auth.CurrentApiKey;
 import io.seatkeeper.server.cell.CellCall;
@@ -36,7 +36,7 @@ final class GoLiveSteps {
   private final CommandDispatcher dispatcher;
   private final DataKinds kinds;
   private final GoLiveEventMover mover;
-  private final GlobalDataReplicator replicator;
+  private final WorkspacePropagation propagation;
   private final TimeSource time;
   private final CellCall<TestWorkspace, EventNumbers> list;
   private final CellCall<Copy, Copied> copy;
@@ -67,7 +67,7 @@ final class GoLiveSteps {
       CommandDispatcher dispatcher,
       DataKinds kinds,
       GoLiveEventMover mover,
-      GlobalDataReplicator replicator,
+      WorkspacePropagation propagation,
       TimeSource time) {
     this.cells = cells;
     this.catalogue = catalogue;
@@ -75,7 +75,7 @@ final class GoLiveSteps {
     this.dispatcher = dispatcher;
     this.kinds = kinds;
     this.mover = mover;
-    this.replicator = replicator;
+    this.propagation = propagation;
     this.time = time;
     this.list =
         cells.define(
@@ -108,7 +108,7 @@ final class GoLiveSteps {
   /** Has the other cells copy the live workspace, its charts and its settings. */
   void propagate() throws InterruptedException {
     if (cells.directory().isDivided()) {
-      replicator.awaitPropagationSince(Map.of());
+      propagation.awaitPropagationSince(Map.of());
     }
   }
 

@@ -10,10 +10,10 @@ import io.seatkeeper.server.api.admin.setup.SetupBodies.CardKeys;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.MailAccount;
 import io.seatkeeper.server.api.admin.setup.SetupBodies.WebAddress;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore.Versioned;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.AcmeSettings;
 import io.seatkeeper.server.certificate.CertificateRenewer;
@@ -75,7 +75,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
   private final PaymentSettings paymentSettings;
   private final ActiveMailServer mailServer;
   private final EventDirectory events;
-  private final Restores restores;
+  private final PendingDecisions decisions;
   private final Scheduler scheduler;
   private final Keyring keyring;
   private final IntegrationFileSettings fileSettings;
@@ -86,7 +86,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
       PaymentSettings paymentSettings,
       ActiveMailServer mailServer,
       EventDirectory events,
-      Restores restores,
+      PendingDecisions decisions,
       DocumentStores stores,
       Keyring keyring,
       Scheduler scheduler,
@@ -97,7 +97,7 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
     this.paymentSettings = paymentSettings;
     this.mailServer = mailServer;
     this.events = events;
-    this.restores = restores;
+    this.decisions = decisions;
     this.scheduler = scheduler;
     this.keyring = keyring;
     this.fileSettings = fileSettings;
@@ -320,6 +320,6 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
 
   @Override
   public boolean isLeader() {
-    return primaryCell && catalogue.status().leader() && restores.isReleased();
+    return primaryCell && catalogue.status().leader() && decisions.mayContactOutside();
   }
 }

@@ -1,21 +1,19 @@
 package io.seatkeeper.server.api.admin.setup;
 
-import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
-import io.seatkeeper.server.api.admin.events.DeletedEventDocuments;
-import io.seatkeeper.server.api.admin.events.EventCopier;
+import io.seatkeeper.server.api.admin.events.EventsFeature;
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.receipts.TaxStore;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.certificate.CertificateRenewer;
 import io.seatkeeper.server.lifecycle.DataKinds;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 
 /** The owner's connections, and going live. */
 public final class SetupFeature extends ApiFeature {
@@ -28,25 +26,23 @@ public final class SetupFeature extends ApiFeature {
    */
   public SetupFeature(
       ApiContext context,
-      PageTexts texts,
-      OrganiserProfileStore profiles,
-      OrderService orders,
-      OrderOperations operations,
-      TaxStore taxes,
-      EventCopier copier,
-      DeletedEventDocuments deletedDocuments,
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      OrdersFeature orders,
+      ReceiptsFeature receipts,
+      EventsFeature events,
       ApiKeyCache keys,
       IntegrationFileSettings fileSettings,
       GoLiveEndpoint.CarryOver webhooks,
       DataKinds kinds,
-      GlobalDataReplicator replicator) {
+      WorkspacePropagation propagation) {
     IntegrationSettingsStore store =
         new IntegrationSettingsStore(
             context.catalogue(),
             context.payments(),
             context.mail(),
             context.events(),
-            context.restores(),
+            context.decisions(),
             context.stores(),
             context.keyring(),
             context.scheduler(),
@@ -72,12 +68,12 @@ public final class SetupFeature extends ApiFeature {
                     context.events(),
                     context.archive(),
                     context.dispatcher(),
-                    copier,
-                    deletedDocuments,
-                    orders,
-                    operations,
-                    taxes),
-                replicator,
+                    events.copier(),
+                    events.deletedDocuments(),
+                    orders.service(),
+                    orders.operations(),
+                    receipts.taxes()),
+                propagation,
                 context.time()),
             webhooks);
     addRoutes(
@@ -90,7 +86,10 @@ public final class SetupFeature extends ApiFeature {
                 certificates,
                 endpoint)
             .routes());
-    addRoutes(new MailAndStripeProbe(context.payments(), context.mail(), texts, profiles).routes());
+    addRoutes(
+        new MailAndStripeProbe(
+                context.payments(), context.mail(), texts.pageTexts(), appearance.profiles())
+            .routes());
     DocumentStore<EnabledMethods> methods = context.stores().of(EnabledMethods.KIND);
     MerchantAccountMonitor monitor =
         new MerchantAccountMonitor(
@@ -104,15 +103,12 @@ public final class SetupFeature extends ApiFeature {
     store.refresh();
     schedule(
         scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "connections", store::refresh));
-    schedule(
-        scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "reseal-connections", store::resealAll));
-    schedule(
-        scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));
-    schedule(
-        scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "merchant-account", monitor::checkIfDue));
+    schedule(scheduler ->
+        PeriodicTask.every(scheduler, EVERY_MILLIS, "reseal-connections", store::resealAll));
+    schedule(scheduler ->
+        PeriodicTask.every(scheduler, EVERY_MILLIS, "certificate", certificates::renewIfDue));
+    schedule(scheduler ->
+        PeriodicTask.every(scheduler, EVERY_MILLIS, "merchant-account", monitor::checkIfDue));
   }
 
   public CertificateRenewer certificates() {

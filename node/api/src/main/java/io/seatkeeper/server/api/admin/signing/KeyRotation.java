@@ -3,8 +3,8 @@ package io.seatkeeper.server.api.admin.signing;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
 import io.seatkeeper.server.auth.SigningKey;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.keys.Keyring;
@@ -25,7 +25,7 @@ final class KeyRotation {
   private final Keyring keyring;
   private final Shard catalogue;
   private final CommandDispatcher dispatcher;
-  private final GlobalDataReplicator replicator;
+  private final WorkspacePropagation propagation;
   private final Cells cells;
   private final TimeSource time;
 
@@ -42,13 +42,13 @@ final class KeyRotation {
       Keyring keyring,
       Shard catalogue,
       CommandDispatcher dispatcher,
-      GlobalDataReplicator replicator,
+      WorkspacePropagation propagation,
       Cells cells,
       TimeSource time) {
     this.keyring = keyring;
     this.catalogue = catalogue;
     this.dispatcher = dispatcher;
-    this.replicator = replicator;
+    this.propagation = propagation;
     this.cells = cells;
     this.time = time;
   }
@@ -76,10 +76,10 @@ final class KeyRotation {
   }
 
   private void store(String workspace, StoredSigningKey version) throws InterruptedException {
-    Map<String, Long> before = replicator.digests();
+    Map<String, Long> before = propagation.digests();
     dispatcher.submit(catalogue, Request.unkeyed(version.storeCommand(workspace)));
     keyring.refresh();
-    replicator.awaitPropagationSince(before);
+    propagation.awaitPropagationSince(before);
   }
 
   private void awaitOtherNodes() throws InterruptedException {

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.signing;
 
 import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.admin.cells.GlobalDataReplicator;
+import io.seatkeeper.server.api.inventory.context.WorkspacePropagation;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
@@ -21,13 +21,14 @@ public final class SigningKeysFeature extends ApiFeature {
   private final KeyUpkeep upkeep;
   private final TimeSource time;
 
-  public SigningKeysFeature(ApiContext context, ApiKeyCache keys, GlobalDataReplicator replicator) {
+  public SigningKeysFeature(
+      ApiContext context, ApiKeyCache keys, WorkspacePropagation propagation) {
     keyring = context.keyring();
     time = context.time();
     exchange = new SealingKeyExchange(keyring, context.workers(), context.cells());
     KeyRotation rotation =
         new KeyRotation(
-            keyring, context.catalogue(), context.dispatcher(), replicator, context.cells(), time);
+            keyring, context.catalogue(), context.dispatcher(), propagation, context.cells(), time);
     upkeep =
         new KeyUpkeep(
             keyring,
@@ -40,9 +41,8 @@ public final class SigningKeysFeature extends ApiFeature {
     addRoutes(
         new SigningKeyEndpoints(keyring, rotation, context.catalogue(), context.personalData())
             .routes());
-    schedule(
-        scheduler ->
-            PeriodicTask.every(scheduler, EVERY_MILLIS, "sealing-keys", exchange::fetchMissing));
+    schedule(scheduler ->
+        PeriodicTask.every(scheduler, EVERY_MILLIS, "sealing-keys", exchange::fetchMissing));
     schedule(scheduler -> PeriodicTask.every(scheduler, EVERY_MILLIS, "signing-keys", upkeep::run));
   }
 

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.admin.staff;
 
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
 import io.seatkeeper.server.mail.ActiveMailServer;
 import io.seatkeeper.server.mail.DirectMail;
@@ -29,20 +29,20 @@ final class StaffEmails {
 
   private final ActiveMailServer server;
   private final UndeliveredMails undelivered;
-  private final Restores restores;
+  private final PendingDecisions decisions;
   private final OrganiserProfileStore profiles;
   private final PageTexts texts;
 
   StaffEmails(
       PersonalDataStore personalData,
       ActiveMailServer server,
-      Restores restores,
+      PendingDecisions decisions,
       TimeSource time,
       OrganiserProfileStore profiles,
       PageTexts texts) {
     this.server = server;
     this.undelivered = new UndeliveredMails(personalData, time);
-    this.restores = restores;
+    this.decisions = decisions;
     this.profiles = profiles;
     this.texts = texts;
   }
@@ -65,7 +65,7 @@ final class StaffEmails {
   boolean send(StoredAccount to, String kind, @Nullable String token) throws InterruptedException {
     MailSettings settings = server.settings();
     if (settings == null
-        || restores.isQuarantined()
+        || !decisions.mayContactOutside()
         || (token != null && !server.mayLinkTo(settings.pages()))) {
       return false;
     }
@@ -117,14 +117,13 @@ final class StaffEmails {
   static void runInBackground(Callable<?> work) {
     Thread.ofVirtual()
         .name("staff-mail")
-        .start(
-            () -> {
-              try {
-                var _ = work.call();
-              } catch (Exception e) {
-                // Without its text, which may have an address in it.
-                LOG.warn("Could not send an email to staff: {}", e.getClass().getSimpleName());
-              }
-            });
+        .start(() -> {
+          try {
+            var _ = work.call();
+          } catch (Exception e) {
+            // Without its text, which may have an address in it.
+            LOG.warn("Could not send an email to staff: {}", e.getClass().getSimpleName());
+          }
+        });
   }
 }

@@ -1,11 +1,11 @@
 package io.seatkeeper.server.api.admin.staff;
 
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.mailguard.MailGuard;
+import io.seatkeeper.server.api.shop.mails.MailsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 
 /** The routes and the task for staff accounts. */
 public final class StaffFeature extends ApiFeature {
@@ -13,10 +13,10 @@ public final class StaffFeature extends ApiFeature {
 
   public StaffFeature(
       ApiContext context,
-      OrganiserProfileStore profiles,
-      PageTexts texts,
-      ApiKeyCache keys,
-      MailGuard guard) {
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      MailsFeature mails,
+      ApiKeyCache keys) {
     StaffStore store =
         new StaffStore(
             context.catalogue(),
@@ -29,19 +29,27 @@ public final class StaffFeature extends ApiFeature {
         new StaffEmails(
             context.personalData(),
             context.mail(),
-            context.restores(),
+            context.decisions(),
             context.time(),
-            profiles,
-            texts);
+            appearance.profiles(),
+            texts.pageTexts());
     login =
         new StaffLogin(
-            store, keys, profiles, context.personalData(), context.proxies(), context.time());
+            store,
+            keys,
+            appearance.profiles(),
+            context.personalData(),
+            context.proxies(),
+            context.time());
     addRoutes(
         new StaffEndpoints(
                 context.catalogue(), context.personalData(), context.time(), store, emails, keys)
             .routes());
-    addRoutes(new PasswordEndpoints(store, login, emails, context.time(), guard).routes());
-    addRoutes(new AccountEndpoints(store, login, emails, profiles, keys, context.time()).routes());
+    addRoutes(
+        new PasswordEndpoints(store, login, emails, context.time(), mails.mailGuard()).routes());
+    addRoutes(
+        new AccountEndpoints(store, login, emails, appearance.profiles(), keys, context.time())
+            .routes());
     if (context.cells().directory().isPrimary()) {
       schedule(store::scheduleGrantSync);
     }

@@ -2,20 +2,24 @@ package io.seatkeeper.server.api.inventory.appearance;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.shows.PicturesFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 
-/** The venue's appearance, and the websites that may embed its shop. */
+/** The organiser's profile, the venue's appearance, and the websites that may embed its shop. */
 public final class AppearanceFeature extends ApiFeature {
+  private final OrganiserProfileStore profiles;
   private final PageThemeCache themes;
 
-  public AppearanceFeature(ApiContext context, OrganiserProfileStore profiles, PageTexts texts) {
+  public AppearanceFeature(ApiContext context, PicturesFeature pictures, CustomTextsFeature texts) {
+    profiles = new OrganiserProfileStore(context.stores(), pictures.store());
+    addRoutes(profiles.routes());
     DocumentStore<EmbedSites> sites = context.stores().of(EmbedSites.KIND);
     themes = new PageThemeCache(context.catalogue(), profiles, sites);
     profiles.onChange(themes::refresh);
-    addRoutes(new AppearanceEndpoints(profiles, texts).routes());
+    addRoutes(new AppearanceEndpoints(profiles, texts.pageTexts()).routes());
     addRoutes(new EmbedSiteEndpoints(sites, themes::refresh).routes());
     schedule(themes::start);
   }
@@ -23,5 +27,9 @@ public final class AppearanceFeature extends ApiFeature {
   /** Does not block. */
   public PageTheme pageTheme() {
     return themes.current();
+  }
+
+  public OrganiserProfileStore profiles() {
+    return profiles;
   }
 }

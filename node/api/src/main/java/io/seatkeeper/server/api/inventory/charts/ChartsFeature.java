@@ -45,7 +45,7 @@ public final class ChartsFeature extends ApiFeature {
         new EventChartEndpoints(context.events(), context.dispatcher(), chartUpdater).routes());
   }
 
-  public ChartEndpoints charts() {
+  public ChartEndpoints endpoints() {
     return charts;
   }
 

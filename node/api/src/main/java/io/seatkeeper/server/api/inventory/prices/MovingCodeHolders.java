@@ -9,7 +9,7 @@ import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 import java.util.List;
 
 /** Makes the names of members move with the events that have their codes. */
-record MovingCodeHolders(DocumentStore<EventPromoCodes> codes, PromoCodeHolderStore holders)
+public record MovingCodeHolders(DocumentStore<EventPromoCodes> codes, PromoCodeHolderStore holders)
     implements MoveParticipant {
   @Override
   public void prepareMove(MovingGroup group) throws InterruptedException {

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.api.inventory.prices;
 
+import io.seatkeeper.server.api.inventory.salesrules.CodeGuessLimiter;
+import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
@@ -9,12 +11,18 @@ import io.seatkeeper.server.ticketing.personaldata.PromoCodeHolderStore;
 
 /** The routes for prices and promo codes. */
 public final class PricesFeature extends ApiFeature {
-  private final PriceEndpoints prices;
+  private final PromoCodeStore promoCodes;
+  private final PromoCodeValidator codeValidator;
+  private final PriceEndpoints endpoints;
 
-  public PricesFeature(
-      ApiContext context, PromoCodeStore promoCodes, PromoCodeValidator codeValidator) {
+  public PricesFeature(ApiContext context) {
+    promoCodes = new PromoCodeStore(context.stores());
+    codeValidator =
+        new PromoCodeValidator(
+            promoCodes, new CodeGuessLimiter(context.proxies(), context.time()), context.time());
+    addAnnouncement(PriceBodies.announcement(promoCodes, context.time()));
     Providers providers = context.payments().providers();
-    prices =
+    endpoints =
         new PriceEndpoints(
             context.events(),
             context.dispatcher(),
@@ -22,7 +30,7 @@ public final class PricesFeature extends ApiFeature {
             promoCodes,
             codeValidator,
             context.time());
-    addRoutes(prices.routes());
+    addRoutes(endpoints.routes());
     addRoutes(
         new PromoCodeEndpoints(
                 context.events(),
@@ -30,13 +38,17 @@ public final class PricesFeature extends ApiFeature {
                 providers,
                 new PromoCodeHolderStore(context.personalData()))
             .routes());
-    addMoveParticipant(
-        new MovingCodeHolders(
-            context.stores().of(PromoCodeStore.KIND),
-            new PromoCodeHolderStore(context.personalData())));
   }
 
-  public PriceEndpoints prices() {
-    return prices;
+  public PriceEndpoints endpoints() {
+    return endpoints;
+  }
+
+  public PromoCodeStore promoCodes() {
+    return promoCodes;
+  }
+
+  public PromoCodeValidator codeValidator() {
+    return codeValidator;
   }
 }

@@ -13,6 +13,7 @@ import io.seatkeeper.core.outcome.Change.OrderChanged;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -51,7 +52,6 @@ public record LaterSale(
   /** Stands for the key in the audit records of a restore. No key's name has a colon. */
   public static final String BY_RESTORE = "restore:";
 
-  private static final String BLOCKED = "Sold after the restore point: ";
   private static final String WITHHELD = "withheld:";
 
   /**
@@ -172,12 +172,12 @@ public record LaterSale(
 
   /** Whether a block was made for some pending sale. */
   public static boolean isBlockReason(String reason) {
-    return reason.startsWith(BLOCKED);
+    return reason.startsWith(PendingDecisions.BLOCK_REASON_PREFIX);
   }
 
   /** The reason with which its seats are blocked while it is pending. */
   public String blockReason() {
-    return BLOCKED + reference;
+    return PendingDecisions.BLOCK_REASON_PREFIX + reference;
   }
 
   /**

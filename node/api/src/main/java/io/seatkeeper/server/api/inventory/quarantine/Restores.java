@@ -1,9 +1,13 @@
 package io.seatkeeper.server.api.inventory.quarantine;
 
 import io.avaje.jsonb.JsonType;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
+import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.Shard;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.json.Json;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The restores in this cluster's past, and whether it is quarantined. A restore needs a new data
  * directory, so once a node has seen its cluster released, nothing here changes any more.
  */
-public final class Restores {
+public final class Restores implements PendingDecisions, Timeline {
   private static final JsonType<RestoreRecord> RECORD = Json.lenientType(RestoreRecord.class);
 
   private final Shard catalogue;
@@ -27,11 +31,10 @@ public final class Restores {
   public Restores(Shard catalogue) {
     this.catalogue = catalogue;
     this.laterSales =
-        new LaterSales(
-            (workspace, prefix) ->
-                list().isEmpty() && LaterSales.KIND.matches(prefix)
-                    ? List.of()
-                    : catalogue.read(view -> view.documents(workspace, prefix)));
+        new LaterSales((workspace, prefix) ->
+            list().isEmpty() && LaterSales.KIND.matches(prefix)
+                ? List.of()
+                : catalogue.read(view -> view.documents(workspace, prefix)));
   }
 
   public LaterSales laterSales() {
@@ -54,17 +57,49 @@ public final class Restores {
     return quarantined;
   }
 
-  /** Whether this node may contact outside services. Not while its catalogue is still empty. */
-  public boolean isReleased() {
+  /** Neither in a quarantine, nor while this node's catalogue is still empty. */
+  @Override
+  public boolean mayContactOutside() {
     return !isQuarantined() && settled != null;
   }
 
-  /** Whether something that happened at this time belongs to a history that a restore abandoned. */
+  @Override
+  public boolean isPending(String workspace, String group, String reference) {
+    return laterSales.findPending(workspace, group, reference) != null;
+  }
+
+  @Override
+  public boolean isOnHold(OrderView order) {
+    return laterSales.isOnHold(order);
+  }
+
+  @Override
+  public boolean hasPendingOrders(String workspace) {
+    return laterSales.listPending(workspace).findAny().isPresent();
+  }
+
+  @Override
+  public List<AuditRecord> historyOf(OrderView order, List<AuditRecord> records) {
+    return laterSales.withHistory(order, records);
+  }
+
+  @Override
+  public boolean hasBreak() {
+    return !list().isEmpty();
+  }
+
+  @Override
+  public boolean predatesLastBreak(long wallMillis) {
+    StoredRestore latest = latest();
+    return latest != null && wallMillis <= latest.restore.restoredMillis();
+  }
+
+  @Override
   public boolean isAbandoned(long wallMillis) {
     return list().stream().anyMatch(each -> each.restore.isInAbandonedPeriod(wallMillis));
   }
 
-  /** The series of the last restore before a time; 0 for none. */
+  @Override
   public int seriesAt(long wallMillis) {
     int series = 0;
     for (StoredRestore each : list()) {
@@ -83,9 +118,8 @@ public final class Restores {
         view.workspaces().stream()
             .flatMap(each -> view.documents(each.workspace(), RestoreRecord.KIND.prefix()).stream())
             .sorted(Comparator.comparingLong(StoredDocument::revision))
-            .map(
-                each ->
-                    new StoredRestore(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
+            .map(each ->
+                new StoredRestore(each.workspace(), RECORD.fromJson(each.bytes().toArray())))
             .toList();
     quarantined = !all.isEmpty() && all.getLast().restore.quarantined();
     if (!quarantined && !view.workspaces().isEmpty()) {

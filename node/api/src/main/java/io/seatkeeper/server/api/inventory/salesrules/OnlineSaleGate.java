@@ -41,7 +41,7 @@ public final class OnlineSaleGate {
 
   private record CacheEntry(Closure closed, long atMillis, long changes) {}
 
-  OnlineSaleGate(TimeSource time) {
+  public OnlineSaleGate(TimeSource time) {
     this.time = time;
   }
 

@@ -1,21 +1,21 @@
 package io.seatkeeper.server.api.inventory.seats;
 
+import io.seatkeeper.server.api.inventory.prices.PricesFeature;
 import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequestSupport;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 
 /** The routes that hold, book, release and read seats. */
 public final class SeatsFeature extends ApiFeature {
+  private final OnlineSaleGate onlineSale;
   private final HoldRequests holds;
   private final HoldTokenIssuer tokens;
 
-  public SeatsFeature(
-      ApiContext context,
-      PromoCodeValidator codeValidator,
-      SaleRequestSupport sale,
-      OnlineSaleGate onlineSale) {
+  public SeatsFeature(ApiContext context, PricesFeature prices) {
+    SaleRequestSupport sale =
+        new SaleRequestSupport(context.events(), context.dispatcher(), prices.codeValidator());
+    onlineSale = new OnlineSaleGate(context.time());
     FreeEventGuard freeEventGuard = new FreeEventGuard(context.shards());
     onClose(freeEventGuard::close);
     holds = new HoldRequests(sale, onlineSale, context.leases());
@@ -34,7 +34,9 @@ public final class SeatsFeature extends ApiFeature {
     addRoutes(new SeatDetailsEndpoints(context.events()).routes());
     addRoutes(new ObjectPropertyUpdateEndpoint(context.events(), context.dispatcher()).route());
     addRoutes(new SeatAllocationEndpoint(context.events()).routes());
-    addRoutes(new WithheldSeatEndpoints(context.events(), codeValidator, context.time()).routes());
+    addRoutes(
+        new WithheldSeatEndpoints(context.events(), prices.codeValidator(), context.time())
+            .routes());
     addRoutes(new SeatLabelLookupEndpoint(context.events()).route());
   }
 
@@ -44,5 +46,9 @@ public final class SeatsFeature extends ApiFeature {
 
   public HoldTokenIssuer tokens() {
     return tokens;
+  }
+
+  public OnlineSaleGate onlineSale() {
+    return onlineSale;
   }
 }

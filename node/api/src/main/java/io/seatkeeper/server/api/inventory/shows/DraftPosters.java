@@ -25,7 +25,7 @@ public final class DraftPosters {
   private final Cells cells;
   private final CellCall<PosterName, PosterUses> uses;
 
-  DraftPosters(
+  public DraftPosters(
       Shard catalogue,
       EventDirectory events,
       OrderIndex index,
@@ -77,19 +77,16 @@ public final class DraftPosters {
   private boolean isBranding(String picture) {
     return catalogue.read(ShardView::workspaces).stream()
         .map(WorkspaceView::workspace)
-        .anyMatch(
-            each ->
-                picture.equals(profiles.profile(each).logo())
-                    || picture.equals(profiles.appearance(each).headerImage()));
+        .anyMatch(each ->
+            picture.equals(profiles.profile(each).logo())
+                || picture.equals(profiles.appearance(each).headerImage()));
   }
 
   private boolean isStored(String picture) {
-    return catalogue.read(
-        view ->
-            view.workspaces().stream()
-                .anyMatch(
-                    each ->
-                        PictureStore.listNames(view, each.workspace(), picture).contains(picture)));
+    return catalogue.read(view ->
+        view.workspaces().stream()
+            .anyMatch(
+                each -> PictureStore.listNames(view, each.workspace(), picture).contains(picture)));
   }
 
   private PosterUses usesInCell(PosterName name) {
@@ -109,12 +106,11 @@ public final class DraftPosters {
   /** {@link UnusedPictureTask} fills this table. Empty while the read model is unavailable. */
   private List<String> eventsShowing(String picture) {
     try {
-      return index.query(
-          sql ->
-              sql.list(
-                  "SELECT name FROM posters JOIN documents ON id = document_id WHERE picture = ?",
-                  row -> EventDetailsStore.KIND.stripPrefix(row.getString(1)),
-                  picture));
+      return index.query(sql ->
+          sql.list(
+              "SELECT name FROM posters JOIN documents ON id = document_id WHERE picture = ?",
+              row -> EventDetailsStore.KIND.stripPrefix(row.getString(1)),
+              picture));
     } catch (ProblemException | ShardException _) {
       return List.of();
     }

@@ -35,7 +35,7 @@ public final class EventSchedule {
    */
   private record End(Instant time, DocumentKey event) {}
 
-  EventSchedule(DocumentStore<Show> documents) {
+  public EventSchedule(DocumentStore<Show> documents) {
 
     this.documents = documents;
   }

@@ -63,14 +63,14 @@ public final class OrganiserProfileStore {
   private final ThumbnailCache thumbnails;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-  OrganiserProfileStore(DocumentStores stores, PictureStore pictures) {
+  public OrganiserProfileStore(DocumentStores stores, PictureStore pictures) {
     this.documents = stores.of(KIND);
     this.appearances = stores.of(Appearance.KIND);
     this.thumbnails = new ThumbnailCache(pictures);
     this.pictures = pictures;
   }
 
-  List<Route> routes() {
+  public List<Route> routes() {
     return List.of(
         Route.read(PATH, WORKSPACE, SECRET)
             .routedTo(PRIMARY)

@@ -84,11 +84,10 @@ public record LaterEventChanges(
   public static long countIn(ShardView catalogue) {
     return catalogue.workspaces().stream()
         .flatMap(each -> catalogue.documents(each.workspace(), KIND.prefix()).stream())
-        .flatMap(
-            document ->
-                Stream.ofNullable(
-                    DocumentStore.read(
-                        catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
+        .flatMap(document ->
+            Stream.ofNullable(
+                DocumentStore.read(
+                    catalogue, document.workspace(), document.name(), LaterEventChanges.class)))
         .mapToLong(stored -> stored.pending.size())
         .sum();
   }
@@ -98,14 +97,6 @@ public record LaterEventChanges(
     return Stream.of(EventChange.values())
         .filter(each -> pending.contains(each.apiName()))
         .toList();
-  }
-
-  /**
-   * The details whose times the event may have once its date is decided. Whatever cannot be undone
-   * must wait for the last of them.
-   */
-  public List<Show> possibleDates(Show current) {
-    return changes().contains(EventChange.DATE) ? List.of(current, later) : List.of(current);
   }
 
   /** Whether it is open when, where or whether the event takes place. */

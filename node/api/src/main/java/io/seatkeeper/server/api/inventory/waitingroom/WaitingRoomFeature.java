@@ -3,17 +3,17 @@ package io.seatkeeper.server.api.inventory.waitingroom;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RoomCommand;
 import io.seatkeeper.core.outcome.Outcome;
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
+import io.seatkeeper.server.api.inventory.prices.PricesFeature;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.metrics.CommandRates;
 import io.seatkeeper.server.scheduling.PeriodicTask;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.waitingroom.DrandClient;
 import io.seatkeeper.server.ticketing.waitingroom.QueueJoinBatcher;
 import io.seatkeeper.server.ticketing.waitingroom.RecentJoins;
@@ -29,10 +29,10 @@ public final class WaitingRoomFeature extends ApiFeature {
 
   public WaitingRoomFeature(
       ApiContext context,
-      PromoCodeStore promoCodes,
-      EventCancellationStore cancellations,
-      OrganiserProfileStore profiles,
-      PageTexts texts,
+      PricesFeature prices,
+      EventDetailsFeature details,
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
       WebhookUrlPolicy webhookUrlPolicy) {
     QueueSigningKeys keys =
         new QueueSigningKeys(context.events(), context.keyring(), context.time());
@@ -44,10 +44,9 @@ public final class WaitingRoomFeature extends ApiFeature {
             context.time());
     onClose(batcher::close);
     RecentJoins recent = new RecentJoins(context.time());
-    schedule(
-        scheduler ->
-            PeriodicTask.every(
-                scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recent::evictExpired));
+    schedule(scheduler ->
+        PeriodicTask.every(
+            scheduler, RecentJoins.BEFORE_MILLIS, "recent-slips", recent::evictExpired));
     WebhookClient webhookClient = new WebhookClient(webhookUrlPolicy, context.time());
     onClose(webhookClient::close);
     RegistrationLinkSender links =
@@ -58,8 +57,8 @@ public final class WaitingRoomFeature extends ApiFeature {
             context.time(),
             webhookClient,
             keys,
-            texts,
-            profiles);
+            texts.pageTexts(),
+            appearance.profiles());
     context.workers().registerHandler(RegistrationLinkSender.KIND, links::sendForPeer);
     onClose(links::close);
 
@@ -67,9 +66,9 @@ public final class WaitingRoomFeature extends ApiFeature {
         new QueueStatusCache(
             context.events(),
             event -> {
-              CalledOff off = cancellations.find(event.workspace(), event.key());
+              CalledOff off = details.cancellations().find(event.workspace(), event.key());
               return new QueueBodies.CatalogueData(
-                  promoCodes.get(event).hidden(),
+                  prices.promoCodes().get(event).hidden(),
                   store.get(event),
                   off == null ? null : off.note());
             },
@@ -101,7 +100,7 @@ public final class WaitingRoomFeature extends ApiFeature {
                 context.proxies(),
                 context.origins(),
                 context.time(),
-                cancellations,
+                details.cancellations(),
                 store,
                 keys,
                 links,

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.inventory.watch;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +11,7 @@ import java.util.List;
  * Keeps background tasks off the orders that a restore has put on hold. After a change, an order's
  * later sale could no longer be applied.
  */
-public record PendingSaleFilter(LaterSales laterSales, TimeSource time) {
+public record PendingSaleFilter(PendingDecisions decisions, TimeSource time) {
   /** Discarding a sale does not change its order, so nothing else would cause a visit. */
   private static final Duration RECHECK_DELAY = Duration.ofMinutes(1);
 
@@ -19,7 +19,7 @@ public record PendingSaleFilter(LaterSales laterSales, TimeSource time) {
   public List<OrderView> deferOrdersOnHold(EventVisit visit, List<OrderView> orders) {
     List<OrderView> ready = new ArrayList<>();
     for (OrderView order : orders) {
-      if (laterSales.isOnHold(order)) {
+      if (decisions.isOnHold(order)) {
         visit.repeatOrderAt(order.reference(), time.millis() + RECHECK_DELAY.toMillis());
       } else {
         ready.add(order);

@@ -12,11 +12,12 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.inventory.context.TokenLeaseConverter;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.cell.HoldTokenOrigin;
 import io.seatkeeper.server.exchange.AllowedOrigins;
@@ -55,7 +56,8 @@ public record ApiContext(
     EventDirectory events,
     EventArchive archive,
     EventAuditLog auditLog,
-    Restores restores,
+    PendingDecisions decisions,
+    Timeline timeline,
     CommandDispatcher dispatcher,
     DocumentStores stores,
     TokenLeaseConverter leases,
@@ -69,6 +71,8 @@ public record ApiContext(
   public static ApiContext create(
       Node node,
       DataKinds kinds,
+      PendingDecisions decisions,
+      Timeline timeline,
       Keyring keyring,
       Path dataDirectory,
       MetricRegistry metrics,
@@ -114,7 +118,8 @@ public record ApiContext(
         events,
         new EventArchive(shards, events),
         new EventAuditLog(shards),
-        new Restores(shards.catalogue()),
+        decisions,
+        timeline,
         dispatcher,
         new DocumentStores(shards.catalogue(), dispatcher),
         new TokenLeaseConverter(shards, new HoldTokenOrigin(shards, scheduler.time())),
@@ -142,6 +147,6 @@ public record ApiContext(
 
   /** Whether groups may move by themselves: neither around a rush, nor in a quarantined cluster. */
   public boolean isCalmFor(Duration duration) {
-    return !background.hadRushWithin(duration) && restores.isReleased();
+    return !background.hadRushWithin(duration) && decisions.mayContactOutside();
   }
 }

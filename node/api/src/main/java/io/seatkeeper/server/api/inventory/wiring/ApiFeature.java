@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /**
  * The routes and tasks that one package adds to a node. A feature wires its package on
- * construction. Only {@code FeatureGraph} holds features: it passes their services on one by one.
+ * construction. Only a feature may know another: services take their collaborators one by one.
  */
 public abstract class ApiFeature implements AutoCloseable {
   private final List<Route> routes = new ArrayList<>();

@@ -6,9 +6,7 @@ import io.seatkeeper.server.api.inventory.wiring.HomeCalls;
 import io.seatkeeper.server.api.shop.baskets.BasketMessages.Member;
 import io.seatkeeper.server.api.shop.baskets.BasketMessages.Requester;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
-import io.seatkeeper.server.api.shop.orders.OrderOpener;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
 import io.seatkeeper.server.exchange.Exchange;
 import java.util.List;
 
@@ -17,18 +15,18 @@ public final class BasketsFeature extends ApiFeature {
 
   private final BasketService baskets;
 
-  public BasketsFeature(
-      ApiContext context,
-      OrderService orders,
-      OrderOperations orderOperations,
-      OrderOpener opener) {
+  public BasketsFeature(ApiContext context, OrdersFeature orders) {
     HomeCalls calls = new HomeCalls(context.cells(), context.homes());
     baskets =
         new BasketService(
             calls,
             new LocalBasketOrders(
-                context.shards(), orders, orderOperations, opener, context.homes()),
-            workspace -> orders.keysOf(workspace));
+                context.shards(),
+                orders.service(),
+                orders.operations(),
+                orders.opener(),
+                context.homes()),
+            workspace -> orders.service().keysOf(workspace));
     BasketOperations operations = new BasketOperations(baskets);
     addRoutes(
         new BasketEndpoints(

@@ -17,7 +17,6 @@ import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -169,7 +168,7 @@ public final class BuyerRetentionTask {
     }
     Set<String> events = new TreeSet<>();
     for (DocumentKey key : changed) {
-      for (DocumentKind<?> kind : List.of(EventDetailsStore.KIND, LaterEventChanges.KIND)) {
+      for (DocumentKind<?> kind : List.of(EventDetailsStore.KIND, retention.undecidedKind())) {
         if (key.workspace().equals(workspace) && kind.matches(key.name())) {
           events.add(kind.stripPrefix(key.name()));
         }
@@ -294,11 +293,10 @@ public final class BuyerRetentionTask {
         ? List.of()
         : event
             .shard()
-            .read(
-                view ->
-                    view.indexes().eventsWithPrefix(event.group()).size() < 2
-                        ? List.<OrderView>of()
-                        : view.orders(event.number()))
+            .read(view ->
+                view.indexes().eventsWithPrefix(event.group()).size() < 2
+                    ? List.<OrderView>of()
+                    : view.orders(event.number()))
             .stream()
             .filter(order -> order.events().size() > 1)
             .map(OrderView::reference)

@@ -1,95 +1,101 @@
 package io.seatkeeper.server.api.shop.buyers;
 
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.checkout.CheckoutForm;
-import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
-import io.seatkeeper.server.api.shop.checkout.MarketingConsents;
-import io.seatkeeper.server.api.shop.mailguard.MailGuard;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.mails.OrderLinkRecovery;
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.payments.DisputeStore;
-import io.seatkeeper.server.api.shop.receipts.ReceiptService;
-import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.shop.mails.MailsFeature;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.shop.resale.ResaleFeature;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The routes and tasks for buyers' personal data. */
 public final class BuyersFeature extends ApiFeature {
   private final OrderReissuer reissuer;
+  private final InvoiceRetention invoices;
 
   public BuyersFeature(
       ApiContext context,
-      OrderService orders,
-      BuyerRetentionPolicy retention,
-      ReceiptService receipts,
-      ScanStore scans,
-      NotificationService notifications,
-      MailGuard mailGuard,
-      OrderLinkRecovery linkRecovery,
-      CheckoutForm checkoutForm,
-      CheckoutGuard checkoutGuard,
-      MarketingConsents consents,
-      EventDetailsStore eventDetails,
-      OrderReissuer.Recipients recipients,
-      DisputeStore disputes) {
+      EventDetailsFeature details,
+      OrdersFeature orders,
+      ReceiptsFeature receipts,
+      TicketsFeature tickets,
+      CheckoutFeature checkout,
+      PaymentsFeature payments,
+      MailsFeature mails,
+      ResaleFeature resale) {
     PersonalDataStore personalData = context.personalData();
-    reissuer = new OrderReissuer(orders, personalData, notifications, recipients, context.time());
+    reissuer =
+        new OrderReissuer(
+            orders.service(),
+            personalData,
+            mails.notifications(),
+            resale::resendTickets,
+            context.time());
     schedule(
         new EndedKeyTask(
                 context.shards(),
-                orders,
+                orders.service(),
                 reissuer,
-                eventDetails,
+                details.store(),
                 context.background().newShare("reissue"),
                 context.time())
             ::start);
-    InvoiceRetention invoices =
-        new InvoiceRetention(personalData, retention, context.orderIndex(), context.archive());
-    if (!context.cells().isStandalone()) {
-      schedule(
-          new CellErasures(
-                  context.cells(), context.catalogue(), personalData, invoices, context.time())
-              ::start);
-    }
+    invoices =
+        new InvoiceRetention(
+            personalData, orders.retention(), context.orderIndex(), context.archive());
     OpenClaims claims =
-        new OpenClaims(retention, disputes, context.restores().laterSales(), context.time());
+        new OpenClaims(
+            orders.retention(), payments.disputes(), context.decisions(), context.time());
     BuyerEndpoints buyers =
         new BuyerEndpoints(
-            orders,
+            orders.service(),
             personalData,
-            retention,
-            notifications,
-            checkoutForm,
-            checkoutGuard,
-            consents,
-            mailGuard,
+            orders.retention(),
+            mails.notifications(),
+            checkout.checkoutForm(),
+            checkout.checkoutGuard(),
+            checkout.consents(),
+            mails.mailGuard(),
             reissuer,
             new BuyerErasure(personalData, invoices),
-            new ErasureGuard(orders, personalData, claims, context.cells()));
+            new ErasureGuard(orders.service(), personalData, claims, context.cells()));
     addRoutes(buyers.routes());
-    addRoutes(new ReissueEndpoint(orders, reissuer).route());
-    checkoutGuard.setBuyerWriter(buyers::update);
-    addRoutes(new EmailVerificationEndpoint(orders, personalData, notifications).route());
+    addRoutes(new ReissueEndpoint(orders.service(), reissuer).route());
+    checkout.checkoutGuard().setBuyerWriter(buyers::update);
+    addRoutes(
+        new EmailVerificationEndpoint(orders.service(), personalData, mails.notifications())
+            .route());
     addRoutes(
         new LostOrderEndpoint(
-                linkRecovery, notifications, context.proxies(), context.time(), mailGuard)
+                mails.linkRecovery(),
+                mails.notifications(),
+                context.proxies(),
+                context.time(),
+                mails.mailGuard())
             .route());
-    OrderCheckIns checkIns = new OrderCheckIns(context.archive(), scans);
-    addRoutes(new PersonalDataExportEndpoint(personalData, orders, receipts, checkIns).route());
+    OrderCheckIns checkIns = new OrderCheckIns(context.archive(), tickets.scans());
+    addRoutes(
+        new PersonalDataExportEndpoint(personalData, orders.service(), receipts.service(), checkIns)
+            .route());
     schedule(
         new BuyerRetentionTask(
                 context.shards(),
-                orders,
+                orders.service(),
                 personalData,
-                retention,
-                checkoutGuard,
+                orders.retention(),
+                checkout.checkoutGuard(),
                 claims,
                 invoices,
                 new EventRecordRetention(
-                    personalData, retention, context.events(), context.archive(), context.time()),
+                    personalData,
+                    orders.retention(),
+                    context.events(),
+                    context.archive(),
+                    context.time()),
                 context.time(),
                 context.cells().moves(),
                 context.background())
@@ -99,10 +105,10 @@ public final class BuyersFeature extends ApiFeature {
                 context.shards(),
                 context.orderIndex(),
                 personalData,
-                retention,
+                orders.retention(),
                 claims,
                 invoices,
-                checkoutGuard,
+                checkout.checkoutGuard(),
                 context.background(),
                 context.time())
             ::start);
@@ -110,5 +116,9 @@ public final class BuyersFeature extends ApiFeature {
 
   public OrderReissuer reissuer() {
     return reissuer;
+  }
+
+  public InvoiceRetention invoices() {
+    return invoices;
   }
 }

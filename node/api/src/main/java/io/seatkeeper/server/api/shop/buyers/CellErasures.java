@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * a restore (ADR 0081). A trace moves with its group, so the group's home lacks one only after a
  * restore. Runs on one node of a cell.
  */
-final class CellErasures {
+public final class CellErasures {
   private static final String CALL = "erasures";
   private static final long INTERVAL_MILLIS = 5_000;
   private static final int PAGE = 500;
@@ -63,7 +63,7 @@ final class CellErasures {
   @Json
   record Traces(List<Trace> page) {}
 
-  CellErasures(
+  public CellErasures(
       Cells cells,
       Shard catalogue,
       PersonalDataStore personalData,
@@ -78,7 +78,7 @@ final class CellErasures {
     cells.registry().channels().allowWhileDetached(CALL);
   }
 
-  ScheduledTask start(Scheduler scheduler) {
+  public ScheduledTask start(Scheduler scheduler) {
     return PeriodicTask.onceReadyThenEvery(
         scheduler,
         INTERVAL_MILLIS,
@@ -100,13 +100,12 @@ final class CellErasures {
     return new Traces(
         all.stream()
             .takeWhile(record -> record.revision() <= last)
-            .map(
-                record ->
-                    new Trace(
-                        record.workspace(),
-                        record.revision(),
-                        record.endsWallMillis(),
-                        Erasure.KIND.parse(record)))
+            .map(record ->
+                new Trace(
+                    record.workspace(),
+                    record.revision(),
+                    record.endsWallMillis(),
+                    Erasure.KIND.parse(record)))
             .toList());
   }
 

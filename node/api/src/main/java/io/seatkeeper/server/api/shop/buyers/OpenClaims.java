@@ -3,7 +3,7 @@ package io.seatkeeper.server.api.shop.buyers;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import java.time.Duration;
@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Money that is due to or from a buyer, for which the seller must know who the buyer is. */
 record OpenClaims(
-    BuyerRetentionPolicy retention, DisputeStore disputes, LaterSales laterSales, TimeSource time) {
+    BuyerRetentionPolicy retention,
+    DisputeStore disputes,
+    PendingDecisions decisions,
+    TimeSource time) {
 
   /** A payment that follows its checkout by more than this was owed meanwhile. */
   private static final long CHECKOUT_MILLIS = Duration.ofDays(1).toMillis();
@@ -24,7 +27,7 @@ record OpenClaims(
    */
   long endWallMillis(String workspace, String group, String reference, @Nullable OrderView order) {
     long last =
-        laterSales.findPending(workspace, group, reference) != null
+        decisions.isPending(workspace, group, reference)
             ? time.millis()
             : Math.max(
                 disputes.lastDisputedWallMillis(workspace, group, reference),
@@ -40,7 +43,7 @@ record OpenClaims(
   boolean isOpen(String workspace, String group, String reference, @Nullable OrderView order) {
     return (order != null && isOwed(order))
         || disputes.isUndecided(workspace, group, reference)
-        || laterSales.findPending(workspace, group, reference) != null;
+        || decisions.isPending(workspace, group, reference);
   }
 
   private static boolean isOwed(OrderView order) {

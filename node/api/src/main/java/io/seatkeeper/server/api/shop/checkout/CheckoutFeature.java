@@ -1,22 +1,23 @@
 package io.seatkeeper.server.api.shop.checkout;
 
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
+import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies;
 import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.shop.tickets.TicketHolders;
-import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 
 /** The checkout's settings and rules, marketing consents, and the attendee export. */
 public final class CheckoutFeature extends ApiFeature {
+  private final DocumentStore<CheckoutSettings> settings;
   private final CheckoutForm checkoutForm;
   private final CheckoutEndpoints endpoints;
   private final CheckoutGuard checkoutGuard;
@@ -24,31 +25,30 @@ public final class CheckoutFeature extends ApiFeature {
 
   public CheckoutFeature(
       ApiContext context,
-      DocumentStore<CheckoutSettings> checkoutSettings,
-      EventDetailsStore eventDetails,
-      OrganiserProfileStore profiles,
-      PageTexts texts,
-      OrderService orders,
-      BuyerRetentionPolicy retention,
-      SellerEndpoints sellers,
-      TicketHolders holders) {
+      EventDetailsFeature details,
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      OrdersFeature orders,
+      ReceiptsFeature receipts,
+      TicketsFeature tickets) {
+    settings = context.stores().of(CheckoutBodies.SETTINGS);
     PersonalDataStore personalData = context.personalData();
-    checkoutForm = new CheckoutForm(checkoutSettings, sellers, context.time());
-    AddressLimit addressLimit = new AddressLimit(orders, personalData, retention);
+    checkoutForm = new CheckoutForm(settings, receipts.sellers(), context.time());
+    AddressLimit addressLimit =
+        new AddressLimit(orders.service(), personalData, orders.retention());
     addMoveParticipant(addressLimit);
-    checkoutGuard = new CheckoutGuard(checkoutSettings, sellers, personalData, addressLimit);
+    checkoutGuard = new CheckoutGuard(settings, receipts.sellers(), personalData, addressLimit);
     consents =
         new MarketingConsents(
             context.catalogue(),
             context.personalData(),
             context.time(),
-            orders,
-            retention,
-            profiles,
-            texts);
+            orders.service(),
+            orders.retention(),
+            appearance.profiles(),
+            texts.pageTexts());
     endpoints =
-        new CheckoutEndpoints(
-            context.catalogue(), context.events(), context.time(), checkoutSettings);
+        new CheckoutEndpoints(context.catalogue(), context.events(), context.time(), settings);
     addRoutes(endpoints.routes());
     addRoutes(new ConsentEndpoints(consents, exportsOf(context)).routes());
     addRoutes(
@@ -56,16 +56,16 @@ public final class CheckoutFeature extends ApiFeature {
                 context.personalData(),
                 context.events(),
                 context.archive(),
-                eventDetails,
-                checkoutSettings,
+                details.store(),
+                settings,
                 consents,
-                holders)
+                tickets.holders())
             .routes());
     schedule(consents::start);
     UncheckedOrders unchecked =
         new UncheckedOrders(context.shards(), context.events(), personalData, addressLimit);
     context.dispatcher().addListener(unchecked);
-    orders.hooks().onPayment(unchecked::beforePayment);
+    orders.service().hooks().onPayment(unchecked::beforePayment);
     EventWatcher<Boolean> watcher =
         EventWatcher.onPersonalDataLeader(
             "purchase-limits",
@@ -76,9 +76,10 @@ public final class CheckoutFeature extends ApiFeature {
             unchecked::visit);
     schedule(watcher::start);
     orders
+        .service()
         .hooks()
-        .onExchange(
-            (event, reference) -> checkoutGuard.recountOrder(orders.find(event, reference)));
+        .onExchange((event, reference) ->
+            checkoutGuard.recountOrder(orders.service().find(event, reference)));
   }
 
   public CheckoutForm checkoutForm() {
@@ -95,5 +96,9 @@ public final class CheckoutFeature extends ApiFeature {
 
   public CheckoutEndpoints endpoints() {
     return endpoints;
+  }
+
+  public DocumentStore<CheckoutSettings> settings() {
+    return settings;
   }
 }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.state.OrderView;
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The emails of a history that a restore has abandoned. Personal data is restored to its latest
  * state, so buyers' records still list them. Not for event loops.
  */
-public final class AbandonedMails {
+public final class AbandonedMails implements MailHolds {
   private static final Set<String> ABOUT_THE_ORDER =
       Set.of(
           NotificationService.RESERVATION,
@@ -48,23 +49,24 @@ public final class AbandonedMails {
   private final PersonalDataStore personalData;
   private final MailOutbox outbox;
 
-  AbandonedMails(
+  public AbandonedMails(
       Restores restores,
       DocumentStore<LaterEventChanges> undecided,
       PersonalDataStore personalData,
-      MailOutbox outbox) {
+      TimeSource time) {
     this.undecided = undecided;
     this.restores = restores;
     this.personalData = personalData;
-    this.outbox = outbox;
+    this.outbox = new MailOutbox(personalData, time);
   }
 
-  boolean includes(BuyerMail mail) {
+  @Override
+  public boolean isAbandoned(BuyerMail mail) {
     return restores.isAbandoned(Instant.parse(mail.at()).toEpochMilli());
   }
 
-  /** Whether an email must wait, because it is about something that is still pending. */
-  boolean isOnHold(Waiting mail) {
+  @Override
+  public boolean isOnHold(Waiting mail) {
     return awaitsSale(mail) || awaitsEventChange(mail);
   }
 
@@ -89,11 +91,9 @@ public final class AbandonedMails {
             != null;
   }
 
-  /**
-   * Whether an order's buyer may be told of its state. If the order has gone another way than its
-   * pending later sale, that sale's emails no longer count.
-   */
-  boolean tryReleaseHold(OrderView order) throws InterruptedException {
+  /** If the order has gone another way than its later sale, that sale's emails no longer count. */
+  @Override
+  public boolean tryReleaseHold(OrderView order) throws InterruptedException {
     LaterSale sale =
         restores.laterSales().findPending(order.workspace(), order.group(), order.reference());
     LaterOrder later = sale == null ? null : sale.order();
@@ -107,9 +107,25 @@ public final class AbandonedMails {
     return true;
   }
 
-  /** Whether an email must not say when and where an event takes place. */
-  boolean leavesDetailsInDoubt(String workspace, String event) {
+  @Override
+  public boolean leavesDetailsInDoubt(String workspace, String event) {
     return undecided.getResident(workspace, event).leavesDetailsInDoubt();
+  }
+
+  /**
+   * Sends an event's details again if its buyers were told of a change that a restore undid.
+   *
+   * @param current the event's details after the decisions
+   */
+  public void retractChange(
+      EventMetadata event,
+      LaterEventChanges decided,
+      Show current,
+      NotificationService notifications)
+      throws InterruptedException {
+    var change = new AbandonedChange(event.key(), decided.restored(), decided.later(), current);
+    notifications.announceChangeToOtherHolders(
+        event, retract(event, notifications.attendingBuyers(event), change));
   }
 
   /**
@@ -119,16 +135,16 @@ public final class AbandonedMails {
    * @param attending the buyers of the orders that the event has now
    * @return the misinformed buyers
    */
-  List<Buyer> retract(EventMetadata event, Stream<StoredBuyer> attending, AbandonedChange change)
+  private List<Buyer> retract(
+      EventMetadata event, Stream<StoredBuyer> attending, AbandonedChange change)
       throws InterruptedException {
     Stream<String> pending =
         restores
             .laterSales()
             .listPending(event.workspace())
-            .filter(
-                sale ->
-                    sale.places().stream()
-                        .anyMatch(place -> place.event() == event.number() && place.after() > 0))
+            .filter(sale ->
+                sale.places().stream()
+                    .anyMatch(place -> place.event() == event.number() && place.after() > 0))
             .map(LaterSale::reference);
     List<Buyer> misinformed = new ArrayList<>();
     for (List<String> batch :
@@ -155,7 +171,7 @@ public final class AbandonedMails {
 
   private boolean isMisinformed(Buyer buyer, AbandonedChange change) {
     return !buyer.mail().isEmpty()
-        && change.hasMisinformed(buyer, buyer.mails().stream().filter(this::includes).toList());
+        && change.hasMisinformed(buyer, buyer.mails().stream().filter(this::isAbandoned).toList());
   }
 
   private void dropAnnouncement(EventMetadata event, String order) throws InterruptedException {
@@ -165,7 +181,7 @@ public final class AbandonedMails {
       if (kept == null
           || mail == null
           || !mail.state().equals(BuyerMail.WAITING)
-          || !includes(mail)
+          || !isAbandoned(mail)
           || !isOnlyAbout(event, kept.buyer())
           || outbox.removeMails(event.workspace(), kept, List.of(mail), kept.buyer().told())) {
         return;
@@ -191,7 +207,7 @@ public final class AbandonedMails {
       Buyer buyer = kept.buyer();
       List<BuyerMail> mails =
           buyer.mails().stream()
-              .filter(mail -> ABOUT_THE_ORDER.contains(mail.kind()) && includes(mail))
+              .filter(mail -> ABOUT_THE_ORDER.contains(mail.kind()) && isAbandoned(mail))
               .toList();
       NotifiedState told = buyer.told();
       NotifiedState known =

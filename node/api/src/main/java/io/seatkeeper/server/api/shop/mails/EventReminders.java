@@ -13,7 +13,7 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.shows.UndecidedEvents;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
@@ -62,7 +62,7 @@ public final class EventReminders {
   private final Shard catalogue;
   private final DocumentStore<Show> details;
   private final EventCancellationStore cancellations;
-  private final DocumentStore<LaterEventChanges> undecided;
+  private final UndecidedEvents undecided;
   private final PersonalDataStore personalData;
   private final NotificationService notifications;
   private final DocumentStore<Reminder> overrides;
@@ -79,7 +79,7 @@ public final class EventReminders {
       ShardRouter shards,
       DocumentStore<Show> details,
       EventCancellationStore cancellations,
-      DocumentStore<LaterEventChanges> undecided,
+      UndecidedEvents undecided,
       PersonalDataStore personalData,
       NotificationService notifications,
       DocumentStore<Reminder> overrides,
@@ -102,7 +102,7 @@ public final class EventReminders {
             Triggers.of(
                     EventDetailsStore.KIND,
                     EventCancellationStore.KIND,
-                    LaterEventChanges.KIND,
+                    undecided.kind(),
                     OVERRIDES)
                 .withRecords(PersonalDataStore.ORDER)
                 .withOrders(),
@@ -159,7 +159,7 @@ public final class EventReminders {
     Instant now = time.instant();
     if (starts == null
         || !starts.isAfter(now)
-        || undecided.getResident(visit.workspace(), visit.key()).leavesEventInDoubt()
+        || undecided.isInDoubt(visit.workspace(), visit.key())
         || cancellations.find(visit.workspace(), visit.key()) != null) {
       return null;
     }

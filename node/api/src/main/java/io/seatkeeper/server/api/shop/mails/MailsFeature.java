@@ -1,28 +1,22 @@
 package io.seatkeeper.server.api.shop.mails;
 
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.mailguard.OrderAddressQuota;
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderSearch;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
-import io.seatkeeper.server.api.shop.payments.PaymentMethods;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
 import io.seatkeeper.server.api.shop.tickets.OrderLinks;
-import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
-import io.seatkeeper.server.api.shop.tickets.TicketService;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.scheduling.BackgroundBudget;
 import io.seatkeeper.server.ticketing.mailworker.MailWorker;
-import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailRequests.Reminder;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
@@ -33,7 +27,7 @@ import java.util.Objects;
 public final class MailsFeature extends ApiFeature {
   private final NotificationService notifications;
   private final MailGuard mailGuard;
-  private final AbandonedMails abandonedMails;
+
   private final OrderLinkRecovery linkRecovery;
   private final EventMessages messages;
   private final ContactMails contactMails = new ContactMails();
@@ -43,79 +37,75 @@ public final class MailsFeature extends ApiFeature {
    */
   public MailsFeature(
       ApiContext context,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      OrganiserProfileStore profiles,
-      PageTexts texts,
-      OrderService orders,
-      OrderSearch orderSearch,
-      UnpaidOrderSearch unpaidSearch,
-      BuyerRetentionPolicy retention,
-      SellerEndpoints sellers,
-      PaymentMethods paymentMethods,
-      TicketPlaceLookup places,
-      TicketService tickets,
+      EventDetailsFeature details,
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      OrdersFeature orders,
+      ReceiptsFeature receipts,
+      TicketsFeature tickets,
+      PaymentsFeature payments,
+      MailHolds holds,
       ApiKeyCache keys,
       Duration handover) {
     mailGuard =
         new MailGuard(
             context.proxies(),
             keys,
-            new OrderAddressQuota(context.personalData(), retention),
+            new OrderAddressQuota(context.personalData(), orders.retention()),
             context.time());
     PersonalDataStore personalData = context.personalData();
     MailOutbox outbox = new MailOutbox(personalData, context.time());
-    DocumentStore<LaterEventChanges> undecided = context.stores().of(LaterEventChanges.KIND);
-    abandonedMails = new AbandonedMails(context.restores(), undecided, personalData, outbox);
     notifications =
         new NotificationService(
-            orders,
+            orders.service(),
             personalData,
             outbox,
-            retention,
+            orders.retention(),
             context.mail(),
-            abandonedMails,
+            holds,
             contactMails,
-            places);
+            tickets.places());
     DocumentStore<Reminder> hours = context.stores().of(EventReminders.OVERRIDES);
     EventReminders reminders =
         new EventReminders(
             context.events(),
             context.shards(),
-            eventDetails.documents(),
-            cancellations,
-            undecided,
+            details.store().documents(),
+            details.cancellations(),
+            details.undecided(),
             personalData,
             notifications,
             hours,
             context.time());
-    addRoutes(new MailEndpoints(orders, eventDetails, notifications, reminders).routes());
+    addRoutes(
+        new MailEndpoints(orders.service(), details.store(), notifications, reminders).routes());
     addRoutes(new FailedMailEndpoints(personalData, outbox, notifications).routes());
     linkRecovery =
         new OrderLinkRecovery(
-            context.shards(), orders, personalData, outbox, contactMails, context.time());
-    EmailBranding branding = new EmailBranding(profiles, sellers);
-    messages = new EventMessages(context.stores(), branding, texts);
+            context.shards(), orders.service(), personalData, outbox, contactMails, context.time());
+    EmailBranding branding = new EmailBranding(appearance.profiles(), receipts.sellers());
+    messages = new EventMessages(context.stores(), branding, texts.pageTexts());
     MailTransport transport =
         new MailTransport(
             context.mail(),
             settings ->
                 new OrderEmailComposer(
-                    orders,
-                    tickets,
-                    paymentMethods,
-                    new OrderEventDetails(context.archive(), eventDetails, cancellations),
+                    orders.service(),
+                    tickets.service(),
+                    payments.paymentMethods(),
+                    new OrderEventDetails(
+                        context.archive(), details.store(), details.cancellations()),
                     personalData,
-                    texts,
+                    texts.pageTexts(),
                     settings,
-                    new OrderLinksEmail(linkRecovery, eventDetails, texts, settings),
+                    new OrderLinksEmail(linkRecovery, details.store(), texts.pageTexts(), settings),
                     branding,
                     messages,
                     contactMails,
                     mailGuard,
-                    context.restores(),
-                    new OrderLinks(orders, personalData, context.time()),
-                    abandonedMails));
+                    context.timeline(),
+                    new OrderLinks(orders.service(), personalData, context.time()),
+                    holds));
     BackgroundBudget.Share budget = context.background().newDeliveryShare("mail");
     MailWorker worker =
         new MailWorker(
@@ -129,7 +119,7 @@ public final class MailsFeature extends ApiFeature {
     OutboxSender outboxSender =
         new OutboxSender(
             outbox,
-            abandonedMails,
+            holds,
             transport,
             context.workers(),
             handover,
@@ -141,8 +131,8 @@ public final class MailsFeature extends ApiFeature {
             context.shards(),
             context.personalData(),
             context.time(),
-            orders,
-            orderSearch,
+            orders.service(),
+            orders.orderSearch(),
             notifications,
             reminders,
             outboxSender,
@@ -156,8 +146,8 @@ public final class MailsFeature extends ApiFeature {
                 context.personalData(),
                 context.events(),
                 context.time(),
-                unpaidSearch,
-                context.restores().laterSales(),
+                orders.unpaidSearch(),
+                context.decisions(),
                 notifications)
             ::start);
     MailMetrics.register(context.metrics(), outboxSender, task);
@@ -169,10 +159,6 @@ public final class MailsFeature extends ApiFeature {
 
   public MailGuard mailGuard() {
     return mailGuard;
-  }
-
-  public AbandonedMails abandonedMails() {
-    return abandonedMails;
   }
 
   public OrderLinkRecovery linkRecovery() {

@@ -4,8 +4,6 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
@@ -60,7 +58,7 @@ public final class NotificationService {
   private final MailOutbox outbox;
   private final BuyerRetentionPolicy retention;
   private final ActiveMailServer server;
-  private final AbandonedMails abandoned;
+  private final MailHolds holds;
   private final ContactMails contacts;
   private final TicketPlaceLookup places;
 
@@ -73,7 +71,7 @@ public final class NotificationService {
       MailOutbox outbox,
       BuyerRetentionPolicy retention,
       ActiveMailServer server,
-      AbandonedMails abandoned,
+      MailHolds holds,
       ContactMails contacts,
       TicketPlaceLookup places) {
     this.orders = orders;
@@ -81,7 +79,7 @@ public final class NotificationService {
     this.outbox = outbox;
     this.retention = retention;
     this.server = server;
-    this.abandoned = abandoned;
+    this.holds = holds;
     this.contacts = contacts;
     this.places = places;
   }
@@ -118,7 +116,7 @@ public final class NotificationService {
     Map<List<String>, LoadedOrder> distinct = new LinkedHashMap<>();
     for (LoadedOrder found : orders) {
       OrderView order = found.order();
-      if (abandoned.tryReleaseHold(order)) {
+      if (holds.tryReleaseHold(order)) {
         distinct.put(List.of(order.workspace(), order.group(), order.reference()), found);
       }
     }
@@ -141,10 +139,9 @@ public final class NotificationService {
             && found
                 .event()
                 .shard()
-                .read(
-                    view ->
-                        !VersionedFeature.TICKET_HOLDERS.isEnabledAt(view.behaviourVersion())
-                            || due.number() < view.wallMillis() - MAX_NOTICE_AGE.toMillis());
+                .read(view ->
+                    !VersionedFeature.TICKET_HOLDERS.isEnabledAt(view.behaviourVersion())
+                        || due.number() < view.wallMillis() - MAX_NOTICE_AGE.toMillis());
     return kept == null || due == null || tooOld
         ? Stream.empty()
         : Stream.of(outboxAddition(found, kept, due.kind(), due.number()));
@@ -292,23 +289,18 @@ public final class NotificationService {
     var _ = queueForEvent(event, CHANGED, edition, _ -> true);
   }
 
-  /**
-   * Sends an event's details again if its buyers were told of a change that a restore undid.
-   *
-   * @param current the event's details after the decisions
-   */
-  public void retractAbandonedChange(EventMetadata event, LaterEventChanges decided, Show current)
+  /** Emails an event's details to the people who hold tickets of some buyers' orders. */
+  public void announceChangeToOtherHolders(EventMetadata event, List<Buyer> buyers)
       throws InterruptedException {
-    var change =
-        new AbandonedMails.AbandonedChange(
-            event.key(), decided.restored(), decided.later(), current);
-    Stream<StoredBuyer> attending =
-        buyersOf(event).stream()
-            .filter(kept -> findBookedOrder(event, kept.buyer(), CHANGED) != null);
-    List<Buyer> told = abandoned.retract(event, attending, change);
-    if (!told.isEmpty()) {
-      var _ = queueForOtherHolders(event, CHANGED, 1, told);
+    if (!buyers.isEmpty()) {
+      var _ = queueForOtherHolders(event, CHANGED, 1, buyers);
     }
+  }
+
+  /** The buyers whom a change of an event concerns. */
+  public Stream<StoredBuyer> attendingBuyers(EventMetadata event) {
+    return buyersOf(event).stream()
+        .filter(stored -> findBookedOrder(event, stored.buyer(), CHANGED) != null);
   }
 
   /** Whether {@link #queueForEvent} may find somebody in an order who has not had a reminder. */
@@ -368,15 +360,13 @@ public final class NotificationService {
       EventMetadata event, List<OrderView> all, long wallMillis) {
     List<OrderView> gone =
         all.stream()
-            .filter(
-                order ->
-                    order.changedWallMillis() >= wallMillis
-                        && order.lines().stream().noneMatch(line -> line.event() == event.number()))
+            .filter(order ->
+                order.changedWallMillis() >= wallMillis
+                    && order.lines().stream().noneMatch(line -> line.event() == event.number()))
             .toList();
     return places.placesOf(event.shard(), gone).entrySet().stream()
-        .filter(
-            each ->
-                each.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
+        .filter(each ->
+            each.getValue().returnedWallMillis(event.number()).orElse(wallMillis) < wallMillis)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
@@ -438,7 +428,7 @@ public final class NotificationService {
    * emails. A reminder's number is the time of its event.
    */
   private boolean isSent(BuyerMail before, long number) {
-    boolean counts = !abandoned.includes(before) && before.number() >= number;
+    boolean counts = !holds.isAbandoned(before) && before.number() >= number;
     return before.kind().equals(REMINDER)
         ? before.number() == number || (counts && before.state().equals(BuyerMail.SENT))
         : counts;

@@ -4,8 +4,8 @@ import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Order;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -52,7 +52,7 @@ public final class OrderEmailComposer {
   private final OrderLinksEmail linksEmail;
   private final EmailBranding branding;
   private final EventMessages messages;
-  private final Restores restores;
+  private final Timeline timeline;
   private final OrderLinks links;
   private final ContactMails contacts;
 
@@ -69,9 +69,9 @@ public final class OrderEmailComposer {
       EventMessages messages,
       ContactMails contacts,
       MailGuard mailGuard,
-      Restores restores,
+      Timeline timeline,
       OrderLinks links,
-      AbandonedMails abandoned) {
+      MailHolds holds) {
     this.links = links;
     this.orders = orders;
     this.personalData = personalData;
@@ -82,9 +82,9 @@ public final class OrderEmailComposer {
     this.messages = messages;
     this.contacts = contacts;
     this.mailGuard = mailGuard;
-    this.restores = restores;
+    this.timeline = timeline;
     this.tickets = new TicketEmails(tickets, orderEventDetails, settings);
-    this.unticketed = new UnticketedEmails(methods, orderEventDetails, abandoned, settings);
+    this.unticketed = new UnticketedEmails(methods, orderEventDetails, holds, settings);
   }
 
   /** Whether an email must wait, because its network or event has caused too many. */
@@ -279,7 +279,7 @@ public final class OrderEmailComposer {
    */
   private String messageId(Waiting waiting, OrderKeys keys, int generation) {
     QueuedEmail queuedEmail = waiting.mail();
-    int series = restores.seriesAt(queuedEmail.since());
+    int series = timeline.seriesAt(queuedEmail.since());
     String name =
         queuedEmail.kind()
             + "/"

@@ -54,7 +54,7 @@ public final class OutboxSender implements AutoCloseable {
   private final BackgroundBudget.Share budget;
   private final MailResults results;
   private final MailOutbox mailOutbox;
-  private final AbandonedMails abandoned;
+  private final MailHolds holds;
   private final MailTransport transport;
   private final Duration handover;
   private final MailRateLimiter limiter = new MailRateLimiter();
@@ -81,7 +81,7 @@ public final class OutboxSender implements AutoCloseable {
    */
   OutboxSender(
       MailOutbox mailOutbox,
-      AbandonedMails abandoned,
+      MailHolds holds,
       MailTransport transport,
       WorkerPool workers,
       Duration handover,
@@ -90,7 +90,7 @@ public final class OutboxSender implements AutoCloseable {
       CellMoves moves) {
     this.moves = moves;
     this.mailOutbox = mailOutbox;
-    this.abandoned = abandoned;
+    this.holds = holds;
     this.transport = transport;
     this.handover = handover;
     this.budget = budget;
@@ -130,7 +130,7 @@ public final class OutboxSender implements AutoCloseable {
       listing.refresh(
           workspaces.stream()
               .flatMap(mailOutbox::queuedMails)
-              .filter(mail -> !abandoned.isOnHold(mail) && !isMoving(mail)));
+              .filter(mail -> !holds.isOnHold(mail) && !isMoving(mail)));
     }
     boolean waited = waitsForAddress;
     waitsForAddress = session != null && transport.lacksAddress(session);
@@ -182,30 +182,29 @@ public final class OutboxSender implements AutoCloseable {
     Delay before = backoff.beginAttempt(mail);
     Thread.ofVirtual()
         .name("mail")
-        .start(
-            () -> {
-              Delay after = before.afterFailure(time.nanos());
-              try {
-                after = send(mail, before, connection);
-                if (listing.undispatchedMails().isEmpty()) {
-                  results.flush();
-                } else {
-                  results.flushIfFull();
-                }
-              } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-              } catch (ShardException | ProblemException e) {
-                LOG.debug("Could not send an email; will retry: {}", e.getMessage());
-              } catch (RuntimeException e) {
-                // Without its text, which may have an address in it.
-                LOG.warn("Could not send an email; will retry: {}", e.getClass().getSimpleName());
-              } finally {
-                if (after != null) {
-                  backoff.endAttempt(mail, after);
-                }
-                idleConnections.addFirst(connection);
-              }
-            });
+        .start(() -> {
+          Delay after = before.afterFailure(time.nanos());
+          try {
+            after = send(mail, before, connection);
+            if (listing.undispatchedMails().isEmpty()) {
+              results.flush();
+            } else {
+              results.flushIfFull();
+            }
+          } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+          } catch (ShardException | ProblemException e) {
+            LOG.debug("Could not send an email; will retry: {}", e.getMessage());
+          } catch (RuntimeException e) {
+            // Without its text, which may have an address in it.
+            LOG.warn("Could not send an email; will retry: {}", e.getClass().getSimpleName());
+          } finally {
+            if (after != null) {
+              backoff.endAttempt(mail, after);
+            }
+            idleConnections.addFirst(connection);
+          }
+        });
   }
 
   private void onResultRecorded(Result result) {

@@ -9,8 +9,8 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -30,7 +30,7 @@ final class PaymentReminders {
   private final EventDirectory events;
   private final TimeSource time;
   private final UnpaidOrderSearch unpaidSearch;
-  private final LaterSales laterSales;
+  private final PendingDecisions decisions;
   private final NotificationService notifications;
 
   PaymentReminders(
@@ -39,9 +39,9 @@ final class PaymentReminders {
       EventDirectory events,
       TimeSource time,
       UnpaidOrderSearch unpaidSearch,
-      LaterSales laterSales,
+      PendingDecisions decisions,
       NotificationService notifications) {
-    this.laterSales = laterSales;
+    this.decisions = decisions;
     this.catalogue = catalogue;
     this.personalData = personalData;
     this.events = events;
@@ -62,7 +62,7 @@ final class PaymentReminders {
     long now = time.millis();
     for (WorkspaceView each : catalogue.read(ShardView::workspaces)) {
       for (OrderKey order : unpaidSearch.dueBetween(each.workspace(), now, now + DAY_MILLIS)) {
-        if (laterSales.findPending(each.workspace(), order.group(), order.reference()) != null) {
+        if (decisions.isPending(each.workspace(), order.group(), order.reference())) {
           // After the restore point, it may have been paid, or its deadline moved with the event.
           continue;
         }

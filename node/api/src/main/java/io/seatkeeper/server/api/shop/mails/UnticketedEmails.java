@@ -35,15 +35,15 @@ import org.jspecify.annotations.Nullable;
 final class UnticketedEmails {
   private final PaymentMethods methods;
   private final OrderEventDetails orderEventDetails;
-  private final AbandonedMails abandoned;
+  private final MailHolds holds;
   private final MailSettings settings;
 
   UnticketedEmails(
       PaymentMethods methods,
       OrderEventDetails orderEventDetails,
-      AbandonedMails abandoned,
+      MailHolds holds,
       MailSettings settings) {
-    this.abandoned = abandoned;
+    this.holds = holds;
     this.methods = methods;
     this.orderEventDetails = orderEventDetails;
     this.settings = settings;
@@ -98,7 +98,7 @@ final class UnticketedEmails {
     boolean namesStarts =
         showChanged
             || shows.stream()
-                .noneMatch(show -> abandoned.leavesDetailsInDoubt(order.workspace(), show.event()));
+                .noneMatch(show -> holds.leavesDetailsInDoubt(order.workspace(), show.event()));
     return new EmailDraft(
         subject,
         body,
@@ -109,7 +109,7 @@ final class UnticketedEmails {
 
   /** While a later date or venue is pending, the buyer may know better than the restored event. */
   private String formatEvent(String workspace, EventDescription show, EmailTexts texts) {
-    return abandoned.leavesDetailsInDoubt(workspace, show.event())
+    return holds.leavesDetailsInDoubt(workspace, show.event())
         ? show.name()
         : TicketEmails.formatEvent(show, texts.ticketTexts());
   }

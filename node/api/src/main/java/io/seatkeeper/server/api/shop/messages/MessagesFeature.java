@@ -1,29 +1,22 @@
 package io.seatkeeper.server.api.shop.messages;
 
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.mails.ContactMails;
-import io.seatkeeper.server.api.shop.mails.EventMessages;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
+import io.seatkeeper.server.api.shop.mails.MailsFeature;
 
 /** The routes and the task for messages to an event's buyers. */
 public final class MessagesFeature extends ApiFeature {
-  public MessagesFeature(
-      ApiContext context,
-      NotificationService notifications,
-      EventMessages messages,
-      ContactMails contactMails,
-      EventCancellationStore cancellations) {
+  public MessagesFeature(ApiContext context, EventDetailsFeature details, MailsFeature mails) {
     MessageDeliveryTask delivery =
         new MessageDeliveryTask(
             context.personalData(),
             context.events(),
             context.time(),
-            messages.store(),
-            notifications,
-            contactMails,
-            cancellations,
+            mails.messages().store(),
+            mails.notifications(),
+            mails.contactMails(),
+            details.cancellations(),
             context.shards());
     addRoutes(
         new MessageEndpoints(
@@ -31,8 +24,8 @@ public final class MessagesFeature extends ApiFeature {
                 context.mail(),
                 context.events(),
                 context.time(),
-                messages,
-                notifications,
+                mails.messages(),
+                mails.notifications(),
                 delivery)
             .routes());
     schedule(delivery::start);

@@ -6,11 +6,11 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.personaldata.PersonalDataRecord;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.shows.UndecidedEvents;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.lifecycle.DocumentKind;
 import io.seatkeeper.server.lifecycle.PersonalDataKind;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.KeepingRule;
@@ -47,7 +47,7 @@ public final class BuyerRetentionPolicy {
   private final TimeSource time;
   private final PersonalDataStore personalData;
   private final EventDetailsStore eventDetails;
-  private final DocumentStore<LaterEventChanges> undecided;
+  private final UndecidedEvents undecided;
 
   /** A {@link KeepingRule} with the time at which it was set. */
   @io.avaje.jsonb.Json
@@ -56,7 +56,7 @@ public final class BuyerRetentionPolicy {
   public BuyerRetentionPolicy(
       PersonalDataStore personalData,
       EventDetailsStore eventDetails,
-      DocumentStore<LaterEventChanges> undecided,
+      UndecidedEvents undecided,
       TimeSource time) {
     this.undecided = undecided;
     this.personalData = personalData;
@@ -136,7 +136,7 @@ public final class BuyerRetentionPolicy {
   public @Nullable Instant retentionEnd(String workspace, String event) {
     Show show = eventDetails.get(workspace, event).record();
     Instant last = Instant.MIN;
-    for (Show possible : undecided.getResident(workspace, event).possibleDates(show)) {
+    for (Show possible : undecided.possibleDates(workspace, event, show)) {
       String over = possible.endsAt() == null ? possible.startsAt() : possible.endsAt();
       if (over == null) {
         return null;
@@ -213,5 +213,10 @@ public final class BuyerRetentionPolicy {
     Instant least = now.plus(GRACE);
     return (end == null ? now.plus(WITHOUT_DATE) : end.isBefore(least) ? least : end)
         .toEpochMilli();
+  }
+
+  /** The documents that can change when an event ends, besides its details. */
+  public DocumentKind<?> undecidedKind() {
+    return undecided.kind();
   }
 }

@@ -1,11 +1,9 @@
 package io.seatkeeper.server.api.shop.orders;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
-import io.seatkeeper.server.api.inventory.seats.HoldRequests;
-import io.seatkeeper.server.api.inventory.seats.HoldTokenIssuer;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.prices.PricesFeature;
+import io.seatkeeper.server.api.inventory.seats.SeatsFeature;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.payment.PaymentOrderAccess;
@@ -27,11 +25,7 @@ public final class OrdersFeature extends ApiFeature {
   private final DocumentStore<AskedOfBuyers> requiredDetails;
 
   public OrdersFeature(
-      ApiContext context,
-      PromoCodeValidator codeValidator,
-      EventDetailsStore eventDetails,
-      HoldRequests holds,
-      HoldTokenIssuer tokens) {
+      ApiContext context, PricesFeature prices, SeatsFeature seats, EventDetailsFeature details) {
     orders =
         new OrderService(
             context.events(),
@@ -40,10 +34,15 @@ public final class OrdersFeature extends ApiFeature {
             context.keyring(),
             new OrderMetadataStore(context.catalogue(), context.personalData(), context.time()));
     paymentOrders =
-        new PaymentOrderAdapter(orders, context.restores(), context.homes(), codeValidator);
+        new PaymentOrderAdapter(
+            orders,
+            context.decisions(),
+            context.timeline(),
+            context.homes(),
+            prices.codeValidator());
     ProviderPollTrigger trigger =
         new ProviderPollTrigger(
-            () -> context.catalogue().status().leader() && context.restores().isReleased(),
+            () -> context.catalogue().status().leader() && context.decisions().mayContactOutside(),
             context.shards(),
             context.time());
     onClose(trigger::close);
@@ -53,14 +52,12 @@ public final class OrdersFeature extends ApiFeature {
     operations = new OrderOperations(orders, paymentProcessor);
     retention =
         new BuyerRetentionPolicy(
-            context.personalData(),
-            eventDetails,
-            context.stores().of(LaterEventChanges.KIND),
-            context.time());
+            context.personalData(), details.store(), details.undecided(), context.time());
     requiredDetails = context.stores().of(PersonalDataRequests.REQUIRED_DETAILS);
-    opener = new OrderOpener(orders, codeValidator);
+    opener = new OrderOpener(orders, prices.codeValidator());
     PaymentQueueStatus queueStatus = new PaymentQueueStatus(paymentProcessor);
-    addRoutes(new PurchaseEndpoint(holds, tokens, orders, opener, queueStatus).route());
+    addRoutes(
+        new PurchaseEndpoint(seats.holds(), seats.tokens(), orders, opener, queueStatus).route());
     addRoutes(new OrderEndpoints(orders, opener, operations, queueStatus).routes());
     OrderPages pages = new OrderPages(context.orderIndex(), context.personalData(), orders);
     orderSearch = new OrderSearch(context.orderIndex(), context.events(), pages, orders.metadata());
@@ -68,7 +65,11 @@ public final class OrdersFeature extends ApiFeature {
     addRoutes(orderSearch.routes());
     addRoutes(
         new OrderLists(
-                orders, context.shards(), context.personalData(), context.archive(), eventDetails)
+                orders,
+                context.shards(),
+                context.personalData(),
+                context.archive(),
+                details.store())
             .routes());
     addRoutes(new CorrectionEndpoints(orders, operations, retention).routes());
     addRoutes(new OrderStepEndpoints(orders, operations).routes());
@@ -77,7 +78,7 @@ public final class OrdersFeature extends ApiFeature {
     addRoutes(unpaidSearch.route());
   }
 
-  public OrderService orders() {
+  public OrderService service() {
     return orders;
   }
 

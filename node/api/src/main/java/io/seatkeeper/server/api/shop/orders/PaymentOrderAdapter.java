@@ -5,8 +5,9 @@ import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.server.api.inventory.context.EventHomes;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.payment.OrderName;
@@ -17,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the payment state machine access to orders. */
 record PaymentOrderAdapter(
-    OrderService orders, Restores restores, EventHomes homes, PromoCodeValidator codes)
+    OrderService orders,
+    PendingDecisions decisions,
+    Timeline timeline,
+    EventHomes homes,
+    PromoCodeValidator codes)
     implements PaymentOrderAccess {
   @Override
   public boolean isInAnotherCell(OrderName name) {
@@ -40,28 +45,26 @@ record PaymentOrderAdapter(
     if (homes.isPaused(name.event())) {
       return true;
     }
-    OrderContext ordered = restores.latest() == null ? null : find(name);
-    return ordered != null && (restores.isQuarantined() || hasPendingSale(ordered.order()));
+    OrderContext ordered = timeline.hasBreak() ? find(name) : null;
+    return ordered != null && (!decisions.mayContactOutside() || hasPendingSale(ordered.order()));
   }
 
   @Override
   public boolean hasPendingSale(OrderView order) {
-    return restores.laterSales().isOnHold(order);
+    return decisions.isOnHold(order);
   }
 
   @Override
   public boolean allowsLateBooking(OrderName name) {
-    return !predatesRestore(name)
+    return !predatesLastBreak(name)
         && orders.hooks().allowsLateBooking(findEvent(name), name.reference());
   }
 
-  /** After the backup's end, its seats may have been sold, or its payment refunded. */
-  private boolean predatesRestore(OrderName name) {
-    Restores.StoredRestore latest = restores.latest();
+  /** In the period that is lost, its seats may have been sold, or its payment refunded. */
+  private boolean predatesLastBreak(OrderName name) {
+
     OrderContext ordered = find(name);
-    return latest != null
-        && ordered != null
-        && ordered.order().openedWallMillis() <= latest.restore().restoredMillis();
+    return ordered != null && timeline.predatesLastBreak(ordered.order().openedWallMillis());
   }
 
   @Override

@@ -4,7 +4,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.ScheduledTask;
 import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.shop.payments.DisputeStore.LostDispute;
 import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.scheduling.PeriodicTask;
@@ -20,15 +20,15 @@ public final class LostDisputeBackfill {
   private final Shard catalogue;
   private final DisputeStore store;
   private final PaymentNews news;
-  private final LaterSales laterSales;
+  private final PendingDecisions decisions;
   private boolean done;
 
   public LostDisputeBackfill(
-      Shard catalogue, DisputeStore store, PaymentNews news, LaterSales laterSales) {
+      Shard catalogue, DisputeStore store, PaymentNews news, PendingDecisions decisions) {
     this.catalogue = catalogue;
     this.store = store;
     this.news = news;
-    this.laterSales = laterSales;
+    this.decisions = decisions;
   }
 
   public ScheduledTask start(Scheduler scheduler) {
@@ -41,7 +41,7 @@ public final class LostDisputeBackfill {
     } else if (!done) {
       boolean decided =
           catalogue.read(ShardView::workspaces).stream()
-              .allMatch(each -> laterSales.listPending(each.workspace()).findAny().isEmpty());
+              .noneMatch(each -> decisions.hasPendingOrders(each.workspace()));
       for (LostDispute lost : store.listLost()) {
         news.dispute(lost.order(), lost.dispute());
       }

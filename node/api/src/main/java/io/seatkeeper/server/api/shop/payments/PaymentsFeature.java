@@ -1,28 +1,20 @@
 package io.seatkeeper.server.api.shop.payments;
 
-import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
-import io.seatkeeper.server.api.inventory.salesrules.CheckoutBodies.CheckoutSettings;
-import io.seatkeeper.server.api.inventory.salesrules.OnlineSaleGate;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.seats.SeatsFeature;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.watch.PendingSaleFilter;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
+import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
 import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
 import io.seatkeeper.server.api.shop.checkout.LateBookingRule;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.receipts.SellerEndpoints;
-import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
-import io.seatkeeper.server.payment.PaymentOrderAccess;
-import io.seatkeeper.server.payment.PaymentProcessor;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.payment.PaymentReconciler;
 import io.seatkeeper.server.payment.PaymentSettings;
 import io.seatkeeper.server.payment.ProviderEventHandler;
 import io.seatkeeper.server.payment.UnpaidOrderExpiry;
-import io.seatkeeper.server.ticketing.personaldata.PersonalDataRequests.AskedOfBuyers;
 import java.time.Duration;
 
 /** Payments, refunds, disputes and tills. */
@@ -33,33 +25,32 @@ public final class PaymentsFeature extends ApiFeature {
 
   public PaymentsFeature(
       ApiContext context,
-      DocumentStore<CheckoutSettings> checkoutSettings,
-      OnlineSaleGate onlineSale,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      OrderService orders,
-      PaymentOrderAccess paymentOrders,
-      PaymentProcessor payments,
-      OrderOperations operations,
-      DocumentStore<AskedOfBuyers> requiredDetails,
-      SellerEndpoints sellers,
-      CheckoutGuard checkoutGuard,
-      ResalePolicy resale) {
+      SeatsFeature seats,
+      EventDetailsFeature details,
+      OrdersFeature orders,
+      ReceiptsFeature receipts,
+      TicketsFeature tickets,
+      CheckoutFeature checkout) {
     PaymentSettings settings = context.payments();
     paymentMethods =
         new PaymentMethods(
             context.stores().of(PaymentMethods.KIND),
             context.stores().of(EnabledMethods.KIND),
-            eventDetails,
+            details.store(),
             context.pageSale());
     OnlineBookingRule online =
-        new OnlineBookingRule(checkoutSettings, eventDetails, paymentMethods);
-    onlineSale.setRule(online::closureAt, online::changeCount);
+        new OnlineBookingRule(checkout.settings(), details.store(), paymentMethods);
+    seats.onlineSale().setRule(online::closureAt, online::changeCount);
     orders
+        .service()
         .hooks()
         .setLateBookingRule(
             new LateBookingRule(
-                    orders, context.personalData(), checkoutGuard, onlineSale, context.time())
+                    orders.service(),
+                    context.personalData(),
+                    checkout.checkoutGuard(),
+                    seats.onlineSale(),
+                    context.time())
                 ::allows);
     tills =
         new TillStore(
@@ -69,16 +60,17 @@ public final class PaymentsFeature extends ApiFeature {
             context.stores(),
             context.time());
     addRoutes(
-        new EventCancellationEndpoints(context.events(), cancellations, context.time()).routes());
+        new EventCancellationEndpoints(context.events(), details.cancellations(), context.time())
+            .routes());
     addRoutes(
         new PaymentEndpoints(
-                orders,
-                operations,
-                payments,
+                orders.service(),
+                orders.operations(),
+                orders.paymentProcessor(),
                 settings.providers(),
                 paymentMethods,
-                checkoutGuard,
-                resale)
+                checkout.checkoutGuard(),
+                tickets.resalePolicy())
             .routes());
     disputes =
         new DisputeStore(
@@ -92,43 +84,51 @@ public final class PaymentsFeature extends ApiFeature {
     addRoutes(new PaymentWebhookEndpoint(settings.providers()).route());
     addRoutes(
         new PaymentMethodEndpoints(
-                orders,
+                orders.service(),
                 paymentMethods,
-                sellers,
+                receipts.sellers(),
                 event ->
-                    checkoutGuard.needsAddress(event)
+                    checkout.checkoutGuard().needsAddress(event)
                         || (context.mail().isEnabled()
-                            && !requiredDetails
+                            && !orders
+                                .requiredDetails()
                                 .get(event.workspace(), event.key())
                                 .record()
                                 .mailOptional()),
                 context.time())
             .routes());
-    addRoutes(new TillEndpoints(orders, operations, tills).routes());
+    addRoutes(new TillEndpoints(orders.service(), orders.operations(), tills).routes());
     ProviderEventHandler handler =
         new ProviderEventHandler(
-            paymentOrders, settings, payments::reconcileLater, disputes, context.time());
+            orders.paymentOrders(),
+            settings,
+            orders.paymentProcessor()::reconcileLater,
+            disputes,
+            context.time());
     onClose(handler::close);
     PaymentReconciler paymentReconciler =
-        new PaymentReconciler(context.shards(), payments, settings.settleAfter(), context.time());
+        new PaymentReconciler(
+            context.shards(), orders.paymentProcessor(), settings.settleAfter(), context.time());
     onStart(paymentReconciler::start);
     onClose(paymentReconciler::close);
     UnpaidOrderExpiry unpaid =
         new UnpaidOrderExpiry(
-            context.shards(), paymentOrders, Duration.ofSeconds(1), context.time());
+            context.shards(), orders.paymentOrders(), Duration.ofSeconds(1), context.time());
     onStart(unpaid::start);
     onClose(unpaid::close);
-    LaterSales laterSales = context.restores().laterSales();
-    schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler, laterSales)::start);
-    PendingSaleFilter pendingSales = new PendingSaleFilter(laterSales, context.time());
+    schedule(
+        new LostDisputeBackfill(context.catalogue(), disputes, handler, context.decisions())
+            ::start);
+    PendingSaleFilter pendingSales = new PendingSaleFilter(context.decisions(), context.time());
     AutomaticRefunds refunds =
-        new AutomaticRefunds(context.shards(), payments, pendingSales, context.time());
+        new AutomaticRefunds(
+            context.shards(), orders.paymentProcessor(), pendingSales, context.time());
     schedule(refunds::start);
     schedule(
         new EventCancellationTask(
-                context.shards(), cancellations, refunds, pendingSales, context.time())
+                context.shards(), details.cancellations(), refunds, pendingSales, context.time())
             ::start);
-    PaymentMetrics.register(context.metrics(), payments, paymentReconciler);
+    PaymentMetrics.register(context.metrics(), orders.paymentProcessor(), paymentReconciler);
     PaymentMetrics.register(context.metrics(), context.shards(), disputes);
   }
 

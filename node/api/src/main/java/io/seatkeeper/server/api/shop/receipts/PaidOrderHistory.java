@@ -12,8 +12,7 @@ import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.AuditReader.Direction;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision.AddedTickets;
 import java.util.ArrayList;
@@ -32,9 +31,9 @@ import java.util.TreeSet;
  *     its past begins
  */
 public record PaidOrderHistory(
-    EventAuditLog auditLog, LaterSales laterSales, Set<OrderState> bookedStates) {
-  public PaidOrderHistory(EventAuditLog auditLog, Restores restores, OrderState... bookedStates) {
-    this(auditLog, restores.laterSales(), Set.of(bookedStates));
+    EventAuditLog auditLog, Timeline timeline, Set<OrderState> bookedStates) {
+  public PaidOrderHistory(EventAuditLog auditLog, Timeline timeline, OrderState... bookedStates) {
+    this(auditLog, timeline, Set.of(bookedStates));
   }
 
   /**
@@ -135,7 +134,7 @@ public record PaidOrderHistory(
     List<OrderRevision> revisions = new ArrayList<>();
     List<AddedTickets> taken = new ArrayList<>();
     int returned = 0;
-    for (AuditRecord record : laterSales.withHistory(order, records)) {
+    for (AuditRecord record : timeline.historyOf(order, records)) {
       // The audit log may be ahead of the order that was read.
       if (record.wallMillis() > order.changedWallMillis()) {
         break;

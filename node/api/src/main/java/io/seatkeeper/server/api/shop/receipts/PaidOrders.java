@@ -11,11 +11,11 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
 import io.seatkeeper.server.api.inventory.purged.LatestOrders;
 import io.seatkeeper.server.api.inventory.purged.PurgedEvents;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.receipts.ReceiptRows.Source;
@@ -59,7 +59,7 @@ public final class PaidOrders {
       EventDirectory events,
       EventArchive archive,
       EventAuditLog auditLog,
-      Restores restores,
+      Timeline timeline,
       ReceiptService service) {
     this.shards = shards;
     this.events = events;
@@ -67,7 +67,7 @@ public final class PaidOrders {
     this.service = service;
     this.periods = new SalesPeriods(shards, orderIndex);
     this.freeOrderHistory =
-        new PaidOrderHistory(auditLog, restores, OrderState.CONFIRMED, OrderState.CAPTURED);
+        new PaidOrderHistory(auditLog, timeline, OrderState.CONFIRMED, OrderState.CAPTURED);
   }
 
   /**
@@ -155,23 +155,22 @@ public final class PaidOrders {
     ReceiptBuilder builder = service.newBuilder(workspace, source.home());
     OrderMapper mapper = new OrderMapper(archive, source.home());
     IntFunction<ReceiptEventDetails> shows = builder::eventDetails;
-    byPrice.forEach(
-        (isFree, orders) -> {
-          Map<String, List<OrderRevision>> revisions =
-              (isFree ? freeOrderHistory : service.orderHistory()).revisionsOf(orders);
-          for (OrderView order : orders) {
-            List<OrderRevision> its = revisions.getOrDefault(order.reference(), List.of());
-            if (!its.isEmpty()) {
-              listener.accept(
-                  new Account(
-                      order,
-                      builder.chargeHistory(order, its),
-                      shows,
-                      line -> mapper.mapLines(List.of(line)).getFirst(),
-                      wallMillis -> builder.receiptDate(order, wallMillis)));
-            }
-          }
-        });
+    byPrice.forEach((isFree, orders) -> {
+      Map<String, List<OrderRevision>> revisions =
+          (isFree ? freeOrderHistory : service.orderHistory()).revisionsOf(orders);
+      for (OrderView order : orders) {
+        List<OrderRevision> its = revisions.getOrDefault(order.reference(), List.of());
+        if (!its.isEmpty()) {
+          listener.accept(
+              new Account(
+                  order,
+                  builder.chargeHistory(order, its),
+                  shows,
+                  line -> mapper.mapLines(List.of(line)).getFirst(),
+                  wallMillis -> builder.receiptDate(order, wallMillis)));
+        }
+      }
+    });
   }
 
   static boolean mayCountAsSale(OrderView order) {
@@ -228,11 +227,10 @@ public final class PaidOrders {
     Period period = Period.coveringDays(month.atDay(1), month.atEndOfMonth());
     Set<Integer> active = Set.copyOf(periods.eventsInPeriod(workspace, period));
     return sourcesForWorkspace(workspace).stream()
-        .map(
-            source ->
-                active.contains(source.event())
-                    ? source
-                    : new Source(source.event(), source.home(), Set.of(), Stream::empty))
+        .map(source ->
+            active.contains(source.event())
+                ? source
+                : new Source(source.event(), source.home(), Set.of(), Stream::empty))
         .toList();
   }
 }

@@ -7,9 +7,9 @@ import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.Currencies;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.index.OrderIndex;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.orders.OrderAccess.AuthorisedOrder;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.orders.PaymentMethodName;
@@ -51,7 +51,7 @@ public final class ReceiptService {
       PersonalDataStore personalData,
       EventArchive archive,
       EventAuditLog auditLog,
-      Restores restores,
+      Timeline timeline,
       DocumentStores stores,
       ReceiptWordingArchive receiptWordingArchive,
       TaxStore taxes,
@@ -60,7 +60,7 @@ public final class ReceiptService {
     this.archive = archive;
     this.receiptWordingArchive = receiptWordingArchive;
     this.taxes = taxes;
-    this.history = new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED);
+    this.history = new PaidOrderHistory(auditLog, timeline, OrderState.CAPTURED);
     this.rates = new TaxRateIndex(orderIndex, taxes.documents());
     this.recipients = new ReceiptRecipientStore(personalData);
     this.numbers = new ReceiptNumbers(archive, stores, cell);

@@ -1,12 +1,11 @@
 package io.seatkeeper.server.api.shop.receipts;
 
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.shows.SellerRequests;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
 
 /** Receipts, taxes and the seller's details. */
 public final class ReceiptsFeature extends ApiFeature {
@@ -18,24 +17,23 @@ public final class ReceiptsFeature extends ApiFeature {
 
   public ReceiptsFeature(
       ApiContext context,
-      EventDetailsStore eventDetails,
-      PageTexts texts,
-      OrderService orders,
-      BuyerRetentionPolicy retention) {
+      EventDetailsFeature details,
+      CustomTextsFeature texts,
+      OrdersFeature orders) {
     taxes = new TaxStore(context.stores().of(TaxStore.KIND), context.time());
     sellers = new SellerEndpoints(context.stores().of(SellerRequests.SELLER));
     wordingArchive =
         new ReceiptWordingArchive(
-            context.shards(), context.archive(), context.stores(), eventDetails, sellers);
+            context.shards(), context.archive(), context.stores(), details.store(), sellers);
     context.dispatcher().addListener(wordingArchive);
-    orders.hooks().onPayment((event, _) -> wordingArchive.beforePayment(event));
+    orders.service().hooks().onPayment((event, _) -> wordingArchive.beforePayment(event));
     receipts =
         new ReceiptService(
             context.orderIndex(),
             context.personalData(),
             context.archive(),
             context.auditLog(),
-            context.restores(),
+            context.timeline(),
             context.stores(),
             wordingArchive,
             taxes,
@@ -44,7 +42,13 @@ public final class ReceiptsFeature extends ApiFeature {
     addRoutes(new TaxEndpoints(context.events(), taxes).routes());
     addRoutes(sellers.routes());
     addRoutes(
-        new ReceiptEndpoints(orders, receipts, context.personalData(), retention, texts).routes());
+        new ReceiptEndpoints(
+                orders.service(),
+                receipts,
+                context.personalData(),
+                orders.retention(),
+                texts.pageTexts())
+            .routes());
     paidOrders =
         new PaidOrders(
             context.shards(),
@@ -52,7 +56,7 @@ public final class ReceiptsFeature extends ApiFeature {
             context.events(),
             context.archive(),
             context.auditLog(),
-            context.restores(),
+            context.timeline(),
             receipts);
     addMoveParticipant(receipts.moveParticipant());
   }
@@ -65,7 +69,7 @@ public final class ReceiptsFeature extends ApiFeature {
     return sellers;
   }
 
-  public ReceiptService receipts() {
+  public ReceiptService service() {
     return receipts;
   }
 

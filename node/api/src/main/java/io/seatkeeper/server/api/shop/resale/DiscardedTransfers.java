@@ -12,7 +12,7 @@ public final class DiscardedTransfers {
   private final PersonalDataStore personalData;
   private final TransferService transfers;
 
-  DiscardedTransfers(PersonalDataStore personalData, TransferService transfers) {
+  public DiscardedTransfers(PersonalDataStore personalData, TransferService transfers) {
     this.personalData = personalData;
     this.transfers = transfers;
   }

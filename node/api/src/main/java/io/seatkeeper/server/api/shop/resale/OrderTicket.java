@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.resale;
 
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.payments.DisputeStore;
 import io.seatkeeper.server.api.shop.tickets.HeldTicket;
@@ -53,8 +53,8 @@ record OrderTicket(LoadedOrder order, HeldTicket held, TicketPlaces places) {
   }
 
   /** Applying the order's pending later sale would undo a change of the ticket. */
-  void requireNotOnHold(LaterSales laterSales) {
-    if (laterSales.isOnHold(order.order())) {
+  void requireNotOnHold(PendingDecisions decisions) {
+    if (decisions.isOnHold(order.order())) {
       throw Problem.of(
               ProblemCode.RESALE_NOT_OFFERED,
               "This order is being reconciled after a restore. Try again later, or ask the"

@@ -1,61 +1,38 @@
 package io.seatkeeper.server.api.shop.resale;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
+import io.seatkeeper.server.api.inventory.prices.PricesFeature;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.checkout.CheckoutGuard;
-import io.seatkeeper.server.api.shop.mailguard.MailGuard;
-import io.seatkeeper.server.api.shop.mails.ContactMails;
-import io.seatkeeper.server.api.shop.mails.EventMessages;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
+import io.seatkeeper.server.api.shop.checkout.CheckoutFeature;
+import io.seatkeeper.server.api.shop.mails.MailsFeature;
 import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.payments.DisputeStore;
-import io.seatkeeper.server.api.shop.payments.PaymentMethods;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
 import io.seatkeeper.server.api.shop.tickets.OrderEventDetails;
-import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
-import io.seatkeeper.server.api.shop.tickets.ScanStore;
-import io.seatkeeper.server.api.shop.tickets.TicketAccess;
-import io.seatkeeper.server.api.shop.tickets.TicketHolders;
-import io.seatkeeper.server.api.shop.tickets.TicketPlaceLookup;
-import io.seatkeeper.server.api.shop.tickets.TicketService;
-import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.api.shop.tickets.TicketsFeature;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import java.util.List;
 
 /** The routes, emails and task of waiting lists, returns and transfers. */
 public final class ResaleFeature extends ApiFeature {
   private final RecipientNotifications recipients;
-  private final DiscardedTransfers discardedTransfers;
+  private final TransferService transfers;
 
   public ResaleFeature(
       ApiContext context,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      PageTexts texts,
-      OrderService orders,
-      OrderOperations operations,
-      BuyerRetentionPolicy retention,
-      PaymentMethods paymentMethods,
-      DisputeStore disputes,
-      TicketPlaceLookup places,
-      ScanStore scans,
-      TicketService tickets,
-      ResalePolicy resalePolicy,
-      TicketAccess ticketAccess,
-      TicketHolders holders,
-      NotificationService notifications,
-      MailGuard mailGuard,
-      EventMessages messages,
-      ContactMails contactMails,
-      CheckoutGuard limits,
-      PromoCodeStore codes) {
-    OrderEventDetails details =
-        new OrderEventDetails(context.archive(), eventDetails, cancellations);
+      PricesFeature prices,
+      EventDetailsFeature details,
+      CustomTextsFeature texts,
+      OrdersFeature orders,
+      TicketsFeature tickets,
+      CheckoutFeature checkout,
+      PaymentsFeature payments,
+      MailsFeature mails) {
+    OrderEventDetails orderEvents =
+        new OrderEventDetails(context.archive(), details.store(), details.cancellations());
     WaitingContacts contacts = new WaitingContacts(context.personalData());
     WaitingListService lists =
         new WaitingListService(
@@ -66,66 +43,94 @@ public final class ResaleFeature extends ApiFeature {
             context.dispatcher(),
             context.leases(),
             context.time(),
-            orders,
-            retention,
-            resalePolicy,
-            details,
+            orders.service(),
+            orders.retention(),
+            tickets.resalePolicy(),
+            orderEvents,
             contacts,
-            paymentMethods,
-            codes);
+            payments.paymentMethods(),
+            prices.promoCodes());
     ReturnService returns =
         new ReturnService(
             context.catalogue(),
-            orders,
-            operations,
-            places,
-            scans,
-            resalePolicy,
-            holders,
-            disputes,
-            context.restores().laterSales());
-    orders.hooks().onPayment(returns::checkBeforePayment);
-    TransferService transfers =
+            orders.service(),
+            orders.operations(),
+            tickets.places(),
+            tickets.scans(),
+            tickets.resalePolicy(),
+            tickets.holders(),
+            payments.disputes(),
+            context.decisions());
+    orders.service().hooks().onPayment(returns::checkBeforePayment);
+    transfers =
         new TransferService(
             context.personalData(),
             context.time(),
-            orders,
-            operations,
-            retention,
-            places,
-            scans,
-            tickets,
-            resalePolicy,
-            ticketAccess,
-            holders,
-            disputes,
-            context.restores().laterSales(),
-            notifications,
-            mailGuard,
-            details);
-    discardedTransfers = new DiscardedTransfers(context.personalData(), transfers);
+            orders.service(),
+            orders.operations(),
+            orders.retention(),
+            tickets.places(),
+            tickets.scans(),
+            tickets.service(),
+            tickets.resalePolicy(),
+            tickets.ticketAccess(),
+            tickets.holders(),
+            payments.disputes(),
+            context.decisions(),
+            mails.notifications(),
+            mails.mailGuard(),
+            orderEvents);
+
     recipients =
         new RecipientNotifications(
-            context.personalData(), transfers, retention, cancellations, context.time());
-    contactMails.registerWriter(
-        WaitingListService.MAIL, new WaitingListEmails(context.events(), lists, contacts, texts));
-    contactMails.registerWriter(
-        TransferService.MAIL,
-        new RecipientEmails(
-            new TicketRecipientStore(context.personalData()), transfers, messages, texts));
-    contactMails.addAudience(recipients);
-    contactMails.addAudience(new WaitingFans(lists, contacts, context.time()));
+            context.personalData(),
+            transfers,
+            orders.retention(),
+            details.cancellations(),
+            context.time());
+    mails
+        .contactMails()
+        .registerWriter(
+            WaitingListService.MAIL,
+            new WaitingListEmails(context.events(), lists, contacts, texts.pageTexts()));
+    mails
+        .contactMails()
+        .registerWriter(
+            TransferService.MAIL,
+            new RecipientEmails(
+                new TicketRecipientStore(context.personalData()),
+                transfers,
+                mails.messages(),
+                texts.pageTexts()));
+    mails.contactMails().addAudience(recipients);
+    mails.contactMails().addAudience(new WaitingFans(lists, contacts, context.time()));
     addRoutes(
         new ResaleSettingsEndpoints(
-                context.catalogue(), context.mail(), context.events(), resalePolicy, lists)
+                context.catalogue(),
+                context.mail(),
+                context.events(),
+                tickets.resalePolicy(),
+                lists)
             .routes());
     addRoutes(
         new WaitingListEndpoints(
-                context.events(), lists, contacts, resalePolicy, notifications, mailGuard, limits)
+                context.events(),
+                lists,
+                contacts,
+                tickets.resalePolicy(),
+                mails.notifications(),
+                mails.mailGuard(),
+                checkout.checkoutGuard())
             .routes());
     addRoutes(
         new TicketChangeEndpoints(
-                orders, places, ticketAccess, holders, returns, transfers, mailGuard)
+                orders.service(),
+                tickets.places(),
+                tickets.ticketAccess(),
+                tickets.holders(),
+                returns,
+                transfers,
+                mails.mailGuard())
             .routes());
     schedule(
         new ResaleTask(
@@ -143,18 +148,18 @@ public final class ResaleFeature extends ApiFeature {
                     context.time(),
                     lists,
                     contacts,
-                    limits,
-                    cancellations),
-                retention,
+                    checkout.checkoutGuard(),
+                    details.cancellations()),
+                orders.retention(),
                 () -> List.of(context.mail().isEnabled(), context.pageSale().test(Mode.LIVE)))
             ::start);
   }
 
-  public DiscardedTransfers discardedTransfers() {
-    return discardedTransfers;
-  }
-
   public void resendTickets(OrderService.LoadedOrder order) throws InterruptedException {
     recipients.resendTickets(order);
+  }
+
+  public TransferService transfers() {
+    return transfers;
   }
 }

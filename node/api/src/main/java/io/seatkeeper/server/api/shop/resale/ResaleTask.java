@@ -15,7 +15,6 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeStore;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
 import io.seatkeeper.server.api.inventory.watch.EventVisit;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
@@ -100,7 +99,7 @@ final class ResaleTask {
             Triggers.of(
                     ResalePolicy.KIND,
                     EventDetailsStore.KIND,
-                    LaterEventChanges.KIND,
+                    retention.undecidedKind(),
                     EventCancellationStore.KIND,
                     PromoCodeStore.KIND,
                     PaymentMethods.KIND,
@@ -114,7 +113,8 @@ final class ResaleTask {
             Triggers.of().withRecords(TicketRecipientStore.KIND, MailOutbox.UNSENT).withOrders(),
             recipients::updateRecipients);
     EventWatcher<Instant> retentionWatcher =
-        watch(Triggers.of(EventDetailsStore.KIND, LaterEventChanges.KIND), this::updateRetention);
+        watch(
+            Triggers.of(EventDetailsStore.KIND, retention.undecidedKind()), this::updateRetention);
     return PeriodicTask.every(
         scheduler,
         EventWatcher.ROUND_MILLIS,

@@ -13,9 +13,9 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.context.ShardReads;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
@@ -54,7 +54,7 @@ final class ReturnService {
   private final ResalePolicy resalePolicy;
   private final TicketHolders holders;
   private final DisputeStore disputes;
-  private final LaterSales laterSales;
+  private final PendingDecisions decisions;
 
   ReturnService(
       Shard catalogue,
@@ -65,7 +65,7 @@ final class ReturnService {
       ResalePolicy resalePolicy,
       TicketHolders holders,
       DisputeStore disputes,
-      LaterSales laterSales) {
+      PendingDecisions decisions) {
     this.catalogue = catalogue;
     this.orders = orders;
     this.operations = operations;
@@ -74,7 +74,7 @@ final class ReturnService {
     this.resalePolicy = resalePolicy;
     this.holders = holders;
     this.disputes = disputes;
-    this.laterSales = laterSales;
+    this.decisions = decisions;
   }
 
   Reply offerForReturn(OrderTicket ticket) throws InterruptedException {
@@ -92,7 +92,7 @@ final class ReturnService {
           .toException();
     }
     ticket.requireUnusedAndUndisputed(scans, disputes);
-    ticket.requireNotOnHold(laterSales);
+    ticket.requireNotOnHold(decisions);
     if (!ticket.held().invitations().isEmpty()) {
       throw Problem.of(
               ProblemCode.TRANSFER_PENDING,
@@ -146,7 +146,7 @@ final class ReturnService {
   }
 
   Reply withdraw(OrderTicket ticket) throws InterruptedException {
-    ticket.requireNotOnHold(laterSales);
+    ticket.requireNotOnHold(decisions);
     return operations.changeTicket(ticket.order(), TicketAction.WITHDRAW_RETURN, ticket.place(), 0);
   }
 

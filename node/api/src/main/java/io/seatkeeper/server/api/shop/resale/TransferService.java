@@ -10,8 +10,8 @@ import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
 import io.seatkeeper.server.api.shop.mailguard.MailGuard;
 import io.seatkeeper.server.api.shop.mails.ContactMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
@@ -56,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * Sends tickets to other people. The invitation is personal data; only its acceptance changes the
  * order, in one command that a retry finds done. Not for event loops.
  */
-final class TransferService {
+public final class TransferService {
   static final String MAIL = ContactMails.KIND + "transfer-";
   static final String INVITATION = "invitation" + ContactMails.REQUESTED;
 
@@ -75,7 +75,7 @@ final class TransferService {
   private final TicketAccess ticketAccess;
   private final TicketHolders holders;
   private final DisputeStore disputes;
-  private final LaterSales laterSales;
+  private final PendingDecisions decisions;
   private final NotificationService notifications;
   private final MailGuard mailGuard;
   private final OrderEventDetails details;
@@ -95,7 +95,7 @@ final class TransferService {
       TicketAccess ticketAccess,
       TicketHolders holders,
       DisputeStore disputes,
-      LaterSales laterSales,
+      PendingDecisions decisions,
       NotificationService notifications,
       MailGuard mailGuard,
       OrderEventDetails details) {
@@ -111,7 +111,7 @@ final class TransferService {
     this.ticketAccess = ticketAccess;
     this.holders = holders;
     this.disputes = disputes;
-    this.laterSales = laterSales;
+    this.decisions = decisions;
     this.notifications = notifications;
     this.mailGuard = mailGuard;
     this.details = details;
@@ -219,7 +219,7 @@ final class TransferService {
       throw Problem.of(Rejection.RETURN_PENDING, ticket.order().order().reference()).toException();
     }
     ticket.requireUnusedAndUndisputed(scans, disputes);
-    ticket.requireNotOnHold(laterSales);
+    ticket.requireNotOnHold(decisions);
   }
 
   /** The changes that update a recipient and queue an email, which must be made together. */
@@ -251,15 +251,14 @@ final class TransferService {
         .findByOrder(order.order().workspace(), order.order().group(), order.order().reference())
         .stream()
         .filter(each -> each.recipient().ticket().equals(ticket))
-        .filter(
-            each ->
-                order
-                    .keys()
-                    .isMailCode(
-                        order.event().group(),
-                        each.recipient().reference(),
-                        "transfer/" + each.recipient().id(),
-                        shown))
+        .filter(each ->
+            order
+                .keys()
+                .isMailCode(
+                    order.event().group(),
+                    each.recipient().reference(),
+                    "transfer/" + each.recipient().id(),
+                    shown))
         .findFirst()
         .orElseThrow(TransferService::unknownTransfer);
   }

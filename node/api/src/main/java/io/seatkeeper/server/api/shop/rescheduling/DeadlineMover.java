@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.quarantine.LaterSales;
+import io.seatkeeper.server.api.inventory.context.PendingDecisions;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
@@ -31,7 +31,7 @@ record DeadlineMover(
     OrderOperations operations,
     PaymentMethods methods,
     EventDetailsStore eventDetails,
-    LaterSales laterSales,
+    PendingDecisions decisions,
     TimeSource time) {
 
   /** An earlier deadline leaves buyers this long to pay, unless the event starts sooner. */
@@ -61,7 +61,7 @@ record DeadlineMover(
       OfflinePayment payment = order.awaitsPayment() ? OfflinePayment.deferredOf(order) : null;
       if (payment == null
           || order.lines().stream().noneMatch(line -> line.event() == event.number())
-          || laterSales.isOnHold(order)) {
+          || decisions.isOnHold(order)) {
         continue;
       }
       Reservation reservation = new Reservation(event, order, payment);

@@ -1,17 +1,15 @@
 package io.seatkeeper.server.api.shop.rescheduling;
 
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.RunSchedule;
 import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.api.inventory.watch.Triggers;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.mails.NotificationService;
-import io.seatkeeper.server.api.shop.orders.OrderOperations;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.api.shop.payments.PaymentMethods;
+import io.seatkeeper.server.api.shop.mails.MailsFeature;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
+import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
 
 /** The service that changes events' details, and the task that follows up on it. */
 public final class ReschedulingFeature extends ApiFeature {
@@ -19,50 +17,46 @@ public final class ReschedulingFeature extends ApiFeature {
 
   public ReschedulingFeature(
       ApiContext context,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      RunSchedule runs,
-      OrderService orders,
-      OrderOperations operations,
-      PaymentMethods paymentMethods,
-      NotificationService notifications) {
+      EventDetailsFeature details,
+      OrdersFeature orders,
+      PaymentsFeature payments,
+      MailsFeature mails) {
     DocumentStore<PendingFollowUp> followUps = context.stores().of(PendingFollowUp.KIND);
     rescheduler =
         new EventRescheduler(
-            eventDetails.documents(),
+            details.store().documents(),
             followUps,
-            runs,
+            details.runs(),
             new TierMover(context.dispatcher(), context.time()),
             context.time());
     FollowUpTask task =
         new FollowUpTask(
             context.events(),
-            eventDetails.documents(),
+            details.store().documents(),
             followUps,
-            cancellations,
+            details.cancellations(),
             rescheduler,
             new DeadlineMover(
-                orders,
-                operations,
-                paymentMethods,
-                eventDetails,
-                context.restores().laterSales(),
+                orders.service(),
+                orders.operations(),
+                payments.paymentMethods(),
+                details.store(),
+                context.decisions(),
                 context.time()),
-            notifications,
+            mails.notifications(),
             context.time());
-    schedule(
-        scheduler ->
-            EventWatcher.onPersonalDataLeader(
-                    "rescheduling",
-                    context.shards(),
-                    context.personalData(),
-                    context.time(),
-                    Triggers.of(PendingFollowUp.KIND, EventDetailsStore.KIND),
-                    (visit, _) -> {
-                      task.visit(visit);
-                      return null;
-                    })
-                .start(scheduler));
+    schedule(scheduler ->
+        EventWatcher.onPersonalDataLeader(
+                "rescheduling",
+                context.shards(),
+                context.personalData(),
+                context.time(),
+                Triggers.of(PendingFollowUp.KIND, EventDetailsStore.KIND),
+                (visit, _) -> {
+                  task.visit(visit);
+                  return null;
+                })
+            .start(scheduler));
   }
 
   public EventRescheduler rescheduler() {

@@ -1,28 +1,33 @@
 package io.seatkeeper.server.api.shop.settlements;
 
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
-import io.seatkeeper.server.api.shop.payments.TillStore;
-import io.seatkeeper.server.api.shop.receipts.PaidOrders;
+import io.seatkeeper.server.api.shop.payments.PaymentsFeature;
 import io.seatkeeper.server.api.shop.receipts.ReceiptLists;
-import io.seatkeeper.server.api.shop.receipts.ReceiptService;
-import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.api.shop.receipts.ReceiptsFeature;
 import java.util.List;
 
 /** The routes for settlements. */
 public final class SettlementsFeature extends ApiFeature {
   public SettlementsFeature(
       ApiContext context,
-      OrganiserProfileStore profiles,
-      PageTexts texts,
-      ReceiptService receipts,
-      PaidOrders paidOrders,
-      TillStore tills) {
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      ReceiptsFeature receipts,
+      PaymentsFeature payments) {
     addRoutes(
-        new ReceiptLists(paidOrders, receipts, tills::paymentMethodOf, exportsOf(context))
+        new ReceiptLists(
+                receipts.paidOrders(),
+                receipts.service(),
+                payments.tills()::paymentMethodOf,
+                exportsOf(context))
             .routes());
-    addRoutes(new SettlementEndpoints(paidOrders, tills, profiles, texts).routes());
-    addRoutes(List.of(new DailySalesEndpoint(context.events(), paidOrders).route()));
+    addRoutes(
+        new SettlementEndpoints(
+                receipts.paidOrders(), payments.tills(), appearance.profiles(), texts.pageTexts())
+            .routes());
+    addRoutes(List.of(new DailySalesEndpoint(context.events(), receipts.paidOrders()).route()));
   }
 }

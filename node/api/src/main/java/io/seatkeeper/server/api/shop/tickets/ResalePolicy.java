@@ -9,7 +9,7 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
-import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
+import io.seatkeeper.server.api.inventory.shows.UndecidedEvents;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -47,7 +47,7 @@ public final class ResalePolicy {
 
   private final DocumentStore<ResaleSettings> store;
   private final EventDetailsStore eventDetails;
-  private final DocumentStore<LaterEventChanges> undecided;
+  private final UndecidedEvents undecided;
   private final EventCancellationStore cancellations;
   private final TimeSource time;
 
@@ -55,12 +55,13 @@ public final class ResalePolicy {
       DocumentStores stores,
       TimeSource time,
       EventDetailsStore eventDetails,
+      UndecidedEvents undecided,
       EventCancellationStore cancellations) {
     this.time = time;
     this.eventDetails = eventDetails;
     this.cancellations = cancellations;
     this.store = stores.of(KIND);
-    this.undecided = stores.of(LaterEventChanges.KIND);
+    this.undecided = undecided;
   }
 
   /** The settings as the organiser entered them. */
@@ -127,8 +128,7 @@ public final class ResalePolicy {
   /** Closing ends offers and returns for good, so it waits for a later date that is pending. */
   private Instant closingTime(String workspace, String event, ResaleSettings settings) {
     return undecided
-        .getResident(workspace, event)
-        .possibleDates(eventDetails.get(workspace, event).record())
+        .possibleDates(workspace, event, eventDetails.get(workspace, event).record())
         .stream()
         .map(details -> closingTime(ShowTimeParser.of(details), settings))
         .max(Instant::compareTo)

@@ -6,9 +6,9 @@ import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.inventory.wiring.HomeCalls;
 import io.seatkeeper.server.api.shop.tickets.CheckInBodies.DoorSeries;
 import io.seatkeeper.server.api.shop.tickets.ScannerKeys.Issued;
@@ -46,7 +46,7 @@ final class ScannerRevocations {
   static final int MAX_ENTRIES = 1_000;
 
   private final HomeCalls calls;
-  private final Restores restores;
+  private final Timeline timeline;
   private final TimeSource time;
   private final DocumentStore<DoorSeries> series;
   private final DocumentStore<IssuedTokens> issued;
@@ -79,11 +79,11 @@ final class ScannerRevocations {
   ScannerRevocations(
       HomeCalls calls,
       DocumentStores stores,
-      Restores restores,
+      Timeline timeline,
       TimeSource time,
       boolean primaryCell) {
     this.calls = calls;
-    this.restores = restores;
+    this.timeline = timeline;
     this.time = time;
     this.series = stores.of(ScannerKeys.SERIES);
     this.issued = stores.of(issuedKind(primaryCell));
@@ -181,7 +181,7 @@ final class ScannerRevocations {
     }
     return new Status(
         current,
-        findIssue(query).filter(issue -> restores.isAbandoned(issue.wallMillis())).isPresent());
+        findIssue(query).filter(issue -> timeline.isAbandoned(issue.wallMillis())).isPresent());
   }
 
   private Optional<Issued> findIssue(Query query) {

@@ -6,7 +6,7 @@ import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
-import io.seatkeeper.server.api.inventory.quarantine.Restores;
+import io.seatkeeper.server.api.inventory.context.Timeline;
 import io.seatkeeper.server.api.shop.receipts.PaidOrderHistory;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevisions;
@@ -31,10 +31,10 @@ public final class TicketPlaceLookup {
   private final Map<Version, TicketPlaces> cache =
       Caffeine.newBuilder().maximumSize(MAX_CACHED).<Version, TicketPlaces>build().asMap();
 
-  public TicketPlaceLookup(EventArchive archive, EventAuditLog auditLog, Restores restores) {
+  public TicketPlaceLookup(EventArchive archive, EventAuditLog auditLog, Timeline timeline) {
     this.archive = archive;
     this.history =
-        new PaidOrderHistory(auditLog, restores, OrderState.CAPTURED, OrderState.CONFIRMED);
+        new PaidOrderHistory(auditLog, timeline, OrderState.CAPTURED, OrderState.CONFIRMED);
   }
 
   /** The cache key of an order, which changes with each correction and transfer. */

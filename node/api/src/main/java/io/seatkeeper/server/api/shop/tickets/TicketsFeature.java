@@ -1,15 +1,14 @@
 package io.seatkeeper.server.api.shop.tickets;
 
 import io.seatkeeper.replication.placement.Cell;
+import io.seatkeeper.server.api.inventory.appearance.AppearanceFeature;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
-import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
-import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
-import io.seatkeeper.server.api.inventory.shows.OrganiserProfileStore;
+import io.seatkeeper.server.api.inventory.shows.EventDetailsFeature;
+import io.seatkeeper.server.api.inventory.texts.CustomTextsFeature;
 import io.seatkeeper.server.api.inventory.wiring.ApiContext;
 import io.seatkeeper.server.api.inventory.wiring.ApiFeature;
 import io.seatkeeper.server.api.inventory.wiring.HomeCalls;
-import io.seatkeeper.server.api.shop.orders.OrderService;
-import io.seatkeeper.server.ticketing.page.PageTexts;
+import io.seatkeeper.server.api.shop.orders.OrdersFeature;
 
 /** Tickets and check-in. */
 public final class TicketsFeature extends ApiFeature {
@@ -23,26 +22,32 @@ public final class TicketsFeature extends ApiFeature {
 
   public TicketsFeature(
       ApiContext context,
-      EventDetailsStore eventDetails,
-      EventCancellationStore cancellations,
-      OrganiserProfileStore profiles,
-      PageTexts texts,
-      OrderService orders) {
+      EventDetailsFeature details,
+      CustomTextsFeature texts,
+      AppearanceFeature appearance,
+      OrdersFeature orders) {
     EventAuditLog auditLog = context.auditLog();
-    places = new TicketPlaceLookup(context.archive(), context.auditLog(), context.restores());
+    places = new TicketPlaceLookup(context.archive(), context.auditLog(), context.timeline());
     scans = new ScanStore(context.shards(), context.dispatcher());
-    resalePolicy = new ResalePolicy(context.stores(), context.time(), eventDetails, cancellations);
-    ticketAccess = new TicketAccess(orders, resalePolicy);
+    resalePolicy =
+        new ResalePolicy(
+            context.stores(),
+            context.time(),
+            details.store(),
+            details.undecided(),
+            details.cancellations());
+    ticketAccess = new TicketAccess(orders.service(), resalePolicy);
     holders = new TicketHolders(places, context.archive(), context.personalData());
     addRoutes(
-        new TicketHolderEndpoint(orders, context.archive(), places, holders, ticketAccess, scans)
+        new TicketHolderEndpoint(
+                orders.service(), context.archive(), places, holders, ticketAccess, scans)
             .route());
     tickets =
         new TicketService(
-            orders,
+            orders.service(),
             context.archive(),
-            eventDetails,
-            profiles,
+            details.store(),
+            appearance.profiles(),
             auditLog,
             holders,
             ticketAccess,
@@ -54,7 +59,7 @@ public final class TicketsFeature extends ApiFeature {
         new ScannerRevocations(
             calls,
             context.stores(),
-            context.restores(),
+            context.timeline(),
             context.time(),
             context.cellNumber() == Cell.PRIMARY);
     addRoutes(
@@ -66,11 +71,11 @@ public final class TicketsFeature extends ApiFeature {
                     revocations,
                     context.time()),
                 context.events(),
-                new ScannerEvents(calls, context.events(), eventDetails),
+                new ScannerEvents(calls, context.events(), details.store()),
                 scans,
                 new CheckInListCache(
                     context.events(),
-                    new CheckInNames(context.personalData(), eventDetails, context.time()),
+                    new CheckInNames(context.personalData(), details.store(), context.time()),
                     places,
                     holders,
                     barcodes,
@@ -78,7 +83,7 @@ public final class TicketsFeature extends ApiFeature {
                 context.time(),
                 revocations)
             .routes());
-    addRoutes(new TicketEndpoints(tickets, texts).routes());
+    addRoutes(new TicketEndpoints(tickets, texts.pageTexts()).routes());
     addMoveParticipant(scans);
   }
 
@@ -94,7 +99,7 @@ public final class TicketsFeature extends ApiFeature {
     return barcodes;
   }
 
-  public TicketService tickets() {
+  public TicketService service() {
     return tickets;
   }
 
