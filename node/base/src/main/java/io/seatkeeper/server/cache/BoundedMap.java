@@ -3,7 +3,10 @@ package io.seatkeeper.server.cache;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A map that evicts an entry when it exceeds its capacity. Not thread-safe. */
+/**
+ * A map that always keeps its newest entries, for limits and for records that must not be lost
+ * early. {@link BoundedCache} gives no such guarantee. Not thread-safe.
+ */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
 
   private final int capacity;

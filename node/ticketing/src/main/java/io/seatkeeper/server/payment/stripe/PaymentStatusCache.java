@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the status of recent payments, because Stripe's rate limits do not allow polling every
- * order repeatedly. Safe for concurrent use.
+ * order repeatedly. The oldest are evicted, because only recent payments are still in progress.
+ * Safe for concurrent use.
  */
 final class PaymentStatusCache {
   private static final int MAX_ENTRIES = 200_000;

@@ -59,7 +59,7 @@ final class StripeEvents {
   private final List<PaymentNews> listeners = new CopyOnWriteArrayList<>();
   private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
-  /** Caches orders by payment ID. */
+  /** Orders by payment ID. The newest must stay, because a miss uses up a read at Stripe. */
   private final Map<String, OrderName> orders =
       Collections.synchronizedMap(BoundedMap.fifo(MAX_ORDERS));
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
-import io.seatkeeper.server.cache.BoundedMap;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.text.Languages;
 import java.math.BigDecimal;
 import java.text.NumberFormat;
@@ -8,7 +8,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
-import java.util.Collections;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
@@ -21,8 +20,7 @@ public final class TicketTexts {
   /**
    * A sale's tickets share a few dates and prices, and each format is slow to look up and build.
    */
-  private static final Map<Record, String> FORMATTED =
-      Collections.synchronizedMap(BoundedMap.lru(CACHED_TEXTS));
+  private static final Map<Record, String> FORMATTED = BoundedCache.of(CACHED_TEXTS);
 
   private record Start(Instant time, ZoneId zone, Locale locale) {}
 

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.ticketing.pdf;
 
-import io.seatkeeper.server.cache.BoundedMap;
+import io.seatkeeper.server.cache.BoundedCache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -34,7 +34,7 @@ final class EmbeddedFont {
   private final TrueTypeFont font;
   private final CmapLookup glyphs;
   private final int[] widths;
-  private final Map<BitSet, PdfResource> subsets = BoundedMap.lru(CACHED_SUBSETS);
+  private final Map<BitSet, PdfResource> subsets = BoundedCache.of(CACHED_SUBSETS);
 
   private EmbeddedFont(TrueTypeFont font) throws IOException {
     font.setEnableGsub(false);

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.ticketing.pdf;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.server.cache.BoundedMap;
+import io.seatkeeper.server.cache.BoundedCache;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +15,7 @@ public final class PdfImage {
   private static final Logger LOG = LoggerFactory.getLogger(PdfImage.class);
 
   private static final int CACHED_IMAGES = 64;
-  private static final Map<String, Optional<PdfImage>> CACHE = BoundedMap.lru(CACHED_IMAGES);
+  private static final Map<String, Optional<PdfImage>> CACHE = BoundedCache.of(CACHED_IMAGES);
 
   private final PdfResource resource;
   private final int width;
@@ -32,7 +32,7 @@ public final class PdfImage {
    *
    * @param name derived from the picture's content
    */
-  public static synchronized Optional<PdfImage> of(String name, Bytes picture) {
+  public static Optional<PdfImage> of(String name, Bytes picture) {
     return CACHE.computeIfAbsent(name, _ -> convert(name, picture));
   }
 

@@ -22,7 +22,10 @@ public final class TicketQrCode {
 
   private static final long PNG_SIGNATURE = 0x89504E470D0A1A0AL;
 
-  /** An email shows each code in its PDF, and right afterwards as an image. */
+  /**
+   * An email shows each code in its PDF, and right afterwards as an image. As in {@link
+   * TicketSigner}, a cache that evicts by frequency would drop codes before their second use.
+   */
   private static final Map<String, TicketQrCode> RECENT =
       Collections.synchronizedMap(BoundedMap.lru(64));
 

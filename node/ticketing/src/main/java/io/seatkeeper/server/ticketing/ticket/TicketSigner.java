@@ -13,6 +13,10 @@ public final class TicketSigner {
   /** An arena's tickets. Behind a longer email backlog, each ticket is signed twice. */
   private static final int CACHED_CODES = 20_000;
 
+  /**
+   * Not a {@code BoundedCache}, which evicts by frequency: once full, it loses three of four new
+   * codes behind a backlog of 2,000 emails. Signing them again costs over 3 % of a purchase.
+   */
   private final Map<CacheKey, String> codes =
       Collections.synchronizedMap(BoundedMap.lru(CACHED_CODES));
 

@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.admin.seatsio;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.chart.Category;
 import io.seatkeeper.core.command.Command.PaperCommand;
@@ -20,6 +19,7 @@ import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
 import io.seatkeeper.server.auth.HoldToken;
 import io.seatkeeper.server.auth.WorkspaceKeys;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.chartdetails.ChartDetails;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.lifecycle.DocumentKind;
@@ -79,8 +79,7 @@ public final class SeatsioEvents {
   private final DocumentStore<Outer> documents;
   private final SeatsioConfigStore configs;
   private final ChartDetailsStore details;
-  private final Map<String, CachedDetails> detailsCache =
-      Caffeine.newBuilder().maximumSize(MAX_INDEXED).<String, CachedDetails>build().asMap();
+  private final Map<String, CachedDetails> detailsCache = BoundedCache.of(MAX_INDEXED);
 
   /**
    * The event attributes that only Seats.io's clients use.

@@ -13,7 +13,8 @@ import java.util.Map;
 
 /**
  * Caches the most recently requested venue documents for the map, plain and compressed. They are
- * immutable, and most requests are for the same few.
+ * immutable, and most requests are for the same few. Unlike a {@code BoundedCache}, it always keeps
+ * the latest, or each buyer of a new on-sale could have the largest venue serialised again.
  */
 final class VenueJsonCache {
   private static final int MAX_ENTRIES = 8;

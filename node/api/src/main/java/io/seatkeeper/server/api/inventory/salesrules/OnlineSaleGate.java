@@ -1,10 +1,10 @@
 package io.seatkeeper.server.api.inventory.salesrules;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
@@ -24,8 +24,7 @@ public final class OnlineSaleGate {
   private static final int MAX_CACHED = 10_000;
 
   private final TimeSource time;
-  private final Map<Integer, CacheEntry> cache =
-      Caffeine.newBuilder().maximumSize(MAX_CACHED).<Integer, CacheEntry>build().asMap();
+  private final Map<Integer, CacheEntry> cache = BoundedCache.of(MAX_CACHED);
   private volatile BiFunction<EventMetadata, Instant, Closure> rule = (_, _) -> Closure.NO;
   private volatile LongSupplier changes = () -> 0;
 

@@ -5,7 +5,6 @@ import static io.seatkeeper.server.route.RouteAccess.OPEN;
 import static io.seatkeeper.server.route.RouteAccess.TOLERANT;
 import static io.seatkeeper.server.route.RouteScope.EVENT;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.SaleSchedule.PresaleWindow;
 import io.seatkeeper.core.command.SaleState;
@@ -18,6 +17,7 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.salesrules.PresaleCode;
 import io.seatkeeper.server.api.inventory.salesrules.PromoCodeValidator;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.Kept;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -46,8 +46,7 @@ public final class WithheldSeatEndpoints {
   private final TimeSource time;
   private final EventDirectory events;
   private final PromoCodeValidator codeValidator;
-  private final Map<BuyerAccess, CacheEntry> cache =
-      Caffeine.newBuilder().maximumSize(MAX_CACHED).<BuyerAccess, CacheEntry>build().asMap();
+  private final Map<BuyerAccess, CacheEntry> cache = BoundedCache.of(MAX_CACHED);
 
   public WithheldSeatEndpoints(
       EventDirectory events, PromoCodeValidator codeValidator, TimeSource time) {

@@ -21,7 +21,7 @@ import io.seatkeeper.server.api.inventory.salesrules.TierAvailability;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationBodies.CalledOff;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.FurtherDate;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
-import io.seatkeeper.server.cache.BoundedMap;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.cell.Cells;
 import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
@@ -73,7 +73,7 @@ public final class EventListingCache implements EventListingSource {
   private final OrganiserProfileStore profiles;
   private final Shard catalogue;
   private final DocumentStore<LegalPages> sellers;
-  private final Map<String, Lookup> lookups = BoundedMap.lru(MAX_LOOKUPS);
+  private final Map<String, Lookup> lookups = BoundedCache.of(MAX_LOOKUPS);
   private @Nullable CompletableFuture<List<PublicEventListing>> cached;
   private long cachedNanos;
   private long cachedWriteCount;

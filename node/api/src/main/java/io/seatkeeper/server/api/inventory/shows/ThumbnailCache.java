@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.inventory.shows;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.replication.ArchiveDamagedException;
-import io.seatkeeper.server.cache.BoundedMap;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +14,7 @@ public final class ThumbnailCache {
   private static final int CAPACITY = 256;
 
   private final PictureStore pictures;
-  private final Map<String, Optional<Thumbnail>> cache = BoundedMap.lru(CAPACITY);
+  private final Map<String, Optional<Thumbnail>> cache = BoundedCache.of(CAPACITY);
 
   ThumbnailCache(PictureStore pictures) {
     this.pictures = pictures;
@@ -37,11 +37,16 @@ public final class ThumbnailCache {
 
   private synchronized Optional<Thumbnail> load(String picture, Thumbnail.Size size) {
     String name = size.nameOf(picture);
-    Bytes bytes = cache.containsKey(name) ? null : pictures.readBytes(picture);
-    // A missing picture is not remembered: it may be on its way from another cell.
-    if (bytes != null) {
-      cache.put(name, Thumbnail.of(picture, bytes, size));
+    Optional<Thumbnail> thumbnail = cache.get(name);
+    if (thumbnail == null) {
+      Bytes bytes = pictures.readBytes(picture);
+      if (bytes == null) {
+        // A missing picture is not remembered: it may be on its way from another cell.
+        return Optional.empty();
+      }
+      thumbnail = Thumbnail.of(picture, bytes, size);
+      cache.put(name, thumbnail);
     }
-    return cache.getOrDefault(name, Optional.empty());
+    return thumbnail;
   }
 }

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.inventory.waitingroom;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.command.WaitingRoomSettings;
 import io.seatkeeper.core.state.EventView;
@@ -9,6 +8,7 @@ import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problems;
@@ -39,8 +39,7 @@ public final class QueueStatusCache {
   private final EventDirectory events;
   private final Function<EventMetadata, QueueBodies.CatalogueData> catalogueData;
   private final QueueSigningKeys keys;
-  private final Map<String, Slot> slots =
-      Caffeine.newBuilder().maximumSize(MAX_ENTRIES).<String, Slot>build().asMap();
+  private final Map<String, Slot> slots = BoundedCache.of(MAX_ENTRIES);
 
   QueueStatusCache(
       EventDirectory events,

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.shop.changes;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
@@ -20,14 +19,13 @@ import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.cell.CellMoves;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -41,14 +39,12 @@ final class ChangeMapper {
   private static final int MAX_CACHED_VENUES = 256;
 
   private final EventArchive archive;
-  private final Map<Integer, Departure> departures =
-      Caffeine.newBuilder().maximumSize(MAX_CACHED_VENUES).<Integer, Departure>build().asMap();
+  private final Map<Integer, Departure> departures = BoundedCache.of(MAX_CACHED_VENUES);
   private final CellMoves moves;
   private final EventAuditLog auditLog;
   private final Map<Integer, ChangeFeedEvent> events = new ConcurrentHashMap<>();
-  private final Map<Integer, Venue> venues =
-      Caffeine.newBuilder().maximumSize(MAX_CACHED_VENUES).<Integer, Venue>build().asMap();
-  private final SequencedMap<Integer, OrderStateHistory> histories = new LinkedHashMap<>();
+  private final Map<Integer, Venue> venues = BoundedCache.of(MAX_CACHED_VENUES);
+  private final Map<Integer, OrderStateHistory> histories = BoundedCache.of(MAX_CACHED_EVENTS);
 
   ChangeMapper(EventArchive archive, EventAuditLog auditLog, CellMoves moves) {
     this.moves = moves;
@@ -214,14 +210,8 @@ final class ChangeMapper {
         && order.annotations().failedRefunds().isEmpty();
   }
 
-  private synchronized OrderStateHistory stateHistory(int event) {
-    OrderStateHistory known = histories.get(event);
-    known = known == null ? new OrderStateHistory(auditLog, event) : known;
-    histories.putLast(event, known);
-    if (histories.size() > MAX_CACHED_EVENTS) {
-      histories.pollFirstEntry();
-    }
-    return known;
+  private OrderStateHistory stateHistory(int event) {
+    return histories.computeIfAbsent(event, _ -> new OrderStateHistory(auditLog, event));
   }
 
   private ChangeData toPlaceChange(Shard shard, ChangeFeedEvent event, ObjectChanged change) {

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.api.shop.tickets;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Shard;
@@ -8,6 +7,7 @@ import io.seatkeeper.server.api.inventory.context.EventArchive;
 import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.inventory.quarantine.Restores;
 import io.seatkeeper.server.api.shop.receipts.PaidOrderHistory;
+import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.OrderRevisions;
 import io.seatkeeper.server.ticketing.ticket.TicketPlaces;
@@ -28,8 +28,7 @@ public final class TicketPlaceLookup {
 
   private final EventArchive archive;
   private final PaidOrderHistory history;
-  private final Map<Version, TicketPlaces> cache =
-      Caffeine.newBuilder().maximumSize(MAX_CACHED).<Version, TicketPlaces>build().asMap();
+  private final Map<Version, TicketPlaces> cache = BoundedCache.of(MAX_CACHED);
 
   public TicketPlaceLookup(EventArchive archive, EventAuditLog auditLog, Restores restores) {
     this.archive = archive;
