@@ -1,7 +1,11 @@
 package io.seatkeeper.server.mail;
 
+import static java.util.Map.entry;
+
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.server.text.HtmlTemplate;
 import io.seatkeeper.server.text.Letterhead;
+import io.seatkeeper.server.text.Markdown;
 import io.seatkeeper.server.ticketing.appearance.Palette;
 import io.seatkeeper.server.ticketing.appearance.Thumbnail;
 import java.util.ArrayList;
@@ -11,24 +15,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The body of an email, as plain text and as HTML. All input is treated as text, never as HTML. The
- * HTML uses tables and inline styles, which every mail program renders, and loads nothing.
+ * HTML loads nothing.
  */
 public final class EmailBody {
+  private static final HtmlTemplate TEMPLATE = HtmlTemplate.load("mail/email");
   private static final Palette.Accent DEFAULT_ACCENT = Palette.of("#2b4fc7").light();
 
   private final StringBuilder plain = new StringBuilder();
 
-  /** Rendered last, because the branding is added after the content. */
-  private final List<Supplier<String>> blocks = new ArrayList<>();
+  /** Each block has a flag that selects its section of the template, and that section's values. */
+  private final List<Map<String, ?>> blocks = new ArrayList<>();
 
   private final StringBuilder plainFooter = new StringBuilder();
-  private final List<String> htmlFooter = new ArrayList<>();
+  private final List<Map<String, String>> htmlFooter = new ArrayList<>();
   private final Map<String, InlineImage> images = new LinkedHashMap<>();
   private Letterhead letterhead = Letterhead.NONE;
   private Palette.Accent accent = DEFAULT_ACCENT;
@@ -38,10 +41,6 @@ public final class EmailBody {
   record InlineImage(String name, String contentType, Bytes content) {
     String contentId() {
       return name + "@seatkeeper";
-    }
-
-    private String source() {
-      return "src=\"cid:" + contentId() + "\"";
     }
   }
 
@@ -87,45 +86,43 @@ public final class EmailBody {
   /** A title beside an event's poster, which is given by its picture name. */
   public EmailBody title(String text, @Nullable String poster) {
     posterName = poster;
-    return add(text, () -> titleHtml(text));
-  }
-
-  private String titleHtml(String text) {
-    String heading =
-        "<h1 style=\"font-size:24px;line-height:1.25;margin:0\">" + escapeHtml(text) + "</h1>";
-    String poster = image("poster", "width=\"96\" style=\"display:block;border-radius:8px\"");
-    return poster.isEmpty()
-        ? heading
-        : """
-        <table role="presentation" cellpadding="0" cellspacing="0"><tr>
-        <td style="padding-right:16px">%s</td><td>%s</td></tr></table>
-        """
-            .formatted(poster, heading);
+    return add(text, Map.of("isTitle", true, "text", text));
   }
 
   /** A paragraph that keeps its line breaks; nothing if it is blank. */
   public EmailBody paragraph(String text) {
-    return text.isBlank() ? this : add(text.strip(), () -> "<p>" + escapeLines(text) + "</p>");
+    return text.isBlank()
+        ? this
+        : add(text.strip(), Map.of("isParagraph", true, "textLines", linesOf(text)));
   }
 
   /** An organiser's text, with the formatting of event descriptions. */
   public EmailBody markdown(String text) {
-    return add(
-        EmailMarkdown.toPlainText(text.strip()),
-        () -> EmailMarkdown.toHtml(text.strip(), linkStyle()));
+    plain.append(Markdown.toPlainText(text).strip()).append("\n\n");
+    for (Markdown.Block block : Markdown.parse(text)) {
+      String flag =
+          switch (block.kind()) {
+            case HEADING -> "isMarkdownHeading";
+            case LIST -> "isMarkdownList";
+            case PARAGRAPH -> "isMarkdownParagraph";
+          };
+      blocks.add(Map.of(flag, true, "markedLines", block.lines()));
+    }
+    return this;
   }
 
   /** A box with facts, one to a line. The first line is its heading. */
   public EmailBody panel(String text) {
-    String[] parts = text.strip().split("\n", 2);
-    return add(
-        text.strip(),
-        () ->
-            "<p style=\"padding:14px 16px;border-radius:8px;background:#f1f2f6\"><strong>"
-                + escapeHtml(parts[0])
-                + "</strong>"
-                + (parts.length == 1 ? "" : "<br>\n" + escapeLines(parts[1]))
-                + "</p>");
+    return add(text.strip(), Map.of("isPanel", true, "textLines", panelLines(text)));
+  }
+
+  private static List<String> linesOf(String text) {
+    return List.of(text.strip().split("\n", -1));
+  }
+
+  /** Leaves out blank lines between the heading and the first fact. */
+  private static List<String> panelLines(String text) {
+    return linesOf(text.strip().replaceFirst("\n\\s*", "\n"));
   }
 
   /** A QR code between a heading and a caption. The text part has none of them. */
@@ -133,39 +130,22 @@ public final class EmailBody {
     String name = "code-" + blocks.size();
     attach(name, "image/png", Bytes.copyOf(png));
     blocks.add(
-        () ->
-            """
-            <p style="margin:16px 0 0;padding:16px;border:1px solid #dfe1e8;border-radius:8px;text-align:center">
-            <strong>%s</strong><br>%s<br><span style="font-size:13px;color:#55596a">%s</span></p>
-            """
-                .formatted(
-                    escapeHtml(heading),
-                    image(name, "width=\"225\" style=\"max-width:100%;vertical-align:middle\""),
-                    escapeHtml(caption)));
+        Map.of("isQrCode", true, "heading", heading, "image", contentId(name), "caption", caption));
     return this;
   }
 
   public EmailBody link(String text, String url) {
-    return add(text + ":\n" + url, () -> "<p>" + anchor(text, url, linkStyle()) + "</p>");
-  }
-
-  private String linkStyle() {
-    return "color:" + accent.color();
+    return add(text + ":\n" + url, Map.of("isLink", true, "text", text, "target", url));
   }
 
   /** The email's main link. */
   public EmailBody button(String text, String url) {
-    return add(text + ":\n" + url, () -> "<p>" + anchor(text, url, buttonStyle()) + "</p>");
+    return add(text + ":\n" + url, Map.of("isButton", true, "text", text, "target", url));
   }
 
-  private String buttonStyle() {
-    return "display:block;padding:13px 22px;border-radius:8px;text-align:center;font-weight:bold;"
-        + "text-decoration:none;background:%s;color:%s".formatted(accent.color(), accent.text());
-  }
-
-  private EmailBody add(String text, Supplier<String> html) {
+  private EmailBody add(String text, Map<String, ?> block) {
     plain.append(text).append("\n\n");
-    blocks.add(html);
+    blocks.add(block);
     return this;
   }
 
@@ -173,7 +153,7 @@ public final class EmailBody {
   public EmailBody footer(@Nullable String text) {
     if (text != null && !text.isBlank()) {
       plainFooter.append(text).append('\n');
-      htmlFooter.add(escapeHtml(text));
+      htmlFooter.add(Map.of("text", text));
     }
     return this;
   }
@@ -182,7 +162,7 @@ public final class EmailBody {
   public EmailBody footerLink(String text, @Nullable String url) {
     if (url != null && !url.isEmpty()) {
       plainFooter.append(text).append(": ").append(url).append('\n');
-      htmlFooter.add(anchor(text, url, "color:#55596a"));
+      htmlFooter.add(Map.of("text", text, "target", url));
     }
     return this;
   }
@@ -192,26 +172,25 @@ public final class EmailBody {
   }
 
   public String html(String language) {
-    return """
-    <!doctype html>
-    <html lang="%s"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1"></head>
-    <body style="margin:0;padding:16px 8px;background:#f1f2f6">
-    <table role="presentation" align="center" width="100%%" cellpadding="0" cellspacing="0" style="max-width:560px;font:16px/1.5 Helvetica,Arial,sans-serif;color:#181a22;word-break:break-word">
-    <tr><td style="padding-bottom:6px;background:%s;border-radius:6px 6px 0 0">%s</td></tr>
-    <tr><td style="padding:24px;background:#ffffff;border-radius:0 0 6px 6px">
-    %s%s</td></tr>
-    <tr><td style="padding:16px 24px;font-size:13px;color:#55596a">%s</td></tr>
-    </table></body></html>
-    """
-        .formatted(
-            escapeHtml(language),
-            letterhead.color().isEmpty() ? "#ffffff" : letterhead.color(),
-            image(
-                "banner",
-                "width=\"560\" style=\"display:block;width:100%;border-radius:6px 6px 0 0\""),
-            letterheadHtml(),
-            blocks.stream().map(Supplier::get).collect(Collectors.joining("\n")),
-            String.join(" · ", htmlFooter));
+    return TEMPLATE.render(
+        Map.ofEntries(
+            entry("language", language),
+            entry("stripeColor", letterhead.color().isEmpty() ? "#ffffff" : letterhead.color()),
+            entry("accentColor", accent.color()),
+            entry("accentTextColor", accent.text()),
+            entry("hasLetterhead", images.containsKey("logo") || !letterhead.name().isEmpty()),
+            entry("organiser", letterhead.name()),
+            entry("banner", contentId("banner")),
+            entry("logo", contentId("logo")),
+            entry("poster", contentId("poster")),
+            entry("blocks", blocks),
+            entry("footer", htmlFooter)));
+  }
+
+  /** Empty unless the image is attached. */
+  private String contentId(String name) {
+    InlineImage image = images.get(name);
+    return image == null ? "" : image.contentId();
   }
 
   /** The HTML with its images as data URLs, for a browser. */
@@ -221,51 +200,9 @@ public final class EmailBody {
       String data = Base64.getEncoder().encodeToString(image.content.toArray());
       html =
           html.replace(
-              image.source(), "src=\"data:" + image.contentType + ";base64," + data + "\"");
+              "src=\"cid:" + image.contentId() + "\"",
+              "src=\"data:" + image.contentType + ";base64," + data + "\"");
     }
     return html;
-  }
-
-  private String letterheadHtml() {
-    String logo =
-        image(
-            "logo",
-            "height=\"40\""
-                + " style=\"max-width:200px;object-fit:contain;vertical-align:middle;margin-right:12px\"");
-    return logo.isEmpty() && letterhead.name().isEmpty()
-        ? ""
-        : """
-        <p style="margin:0 0 20px;padding-bottom:16px;border-bottom:1px solid #dfe1e8;font-weight:bold">
-        %s<span style="display:inline-block">%s</span></p>
-        """
-            .formatted(logo, escapeHtml(letterhead.name()));
-  }
-
-  /** Empty unless the image is attached. */
-  private String image(String name, String attributes) {
-    InlineImage image = images.get(name);
-    return image == null ? "" : "<img " + image.source() + " alt=\"\" " + attributes + ">";
-  }
-
-  private static String escapeLines(String text) {
-    return escapeHtml(text.strip()).replace("\n", "<br>\n");
-  }
-
-  static String anchor(String text, String url, String style) {
-    return "<a style=\""
-        + style
-        + "\" href=\""
-        + escapeHtml(url)
-        + "\">"
-        + escapeHtml(text)
-        + "</a>";
-  }
-
-  static String escapeHtml(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;")
-        .replace("'", "&#39;");
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.rehearsal;
 
+import io.seatkeeper.server.text.HtmlTemplate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -7,6 +8,10 @@ import java.util.Locale;
 
 /** An SVG chart of sales, latency and faults on one timeline. */
 final class TimelineSvgChart {
+  /** The chart's only text that this class does not write itself. */
+  private static final HtmlTemplate FAULT_TITLE =
+      HtmlTemplate.of("<title>{{number}}: {{node}} {{description}}</title>");
+
   private static final int WIDTH = 1000;
   private static final int LEFT = 56;
   private static final int RIGHT = 12;
@@ -207,15 +212,13 @@ final class TimelineSvgChart {
       double end = secondToX(fault.endMillis() / 1000.0);
       double whole =
           fault.recoveredMillis() < 0 ? WIDTH - RIGHT : secondToX(fault.recoveredMillis() / 1000.0);
-      String title =
-          HtmlEscaper.escape(fault.number() + ": " + fault.node() + " " + fault.description());
       svg.append(
           String.format(
               Locale.ROOT,
-              "<g><title>%s</title><rect class='recovery' x='%.1f' y='%d' width='%.1f'"
+              "<g>%s<rect class='recovery' x='%.1f' y='%d' width='%.1f'"
                   + " height='%d'/><rect class='fault %s' x='%.1f' y='%d' width='%.1f'"
                   + " height='%d'/><text class='%s' x='%.1f' y='%d'>%d</text></g>%n",
-              title,
+              FAULT_TITLE.render(fault),
               end,
               top,
               Math.max(0, whole - end),
@@ -245,6 +248,6 @@ final class TimelineSvgChart {
             "<text class='axis' x='%d' y='%.1f' text-anchor='end'>%s</text>%n",
             LEFT - 6,
             y,
-            HtmlEscaper.escape(text)));
+            text));
   }
 }

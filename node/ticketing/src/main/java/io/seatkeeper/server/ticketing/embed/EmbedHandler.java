@@ -1,6 +1,5 @@
 package io.seatkeeper.server.ticketing.embed;
 
-import static io.seatkeeper.server.ticketing.page.PageDocument.escape;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.route.CacheHeaders;
@@ -24,6 +23,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,12 +66,10 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
     this.theme = theme;
   }
 
-  private record Content(int status, String html) {
+  /** A response's status, and the model of {@code embed-content.mustache}. */
+  private record Content(int status, Map<String, ?> model) {
     static Content notice(int status, String message, String hint) {
-      return new Content(
-          status,
-          "<div class=\"notice\"><h1>%s</h1>%s</div>"
-              .formatted(escape(message), EventCard.line("hint", hint)));
+      return new Content(status, Map.of("notice", Map.of("message", message, "hint", hint)));
     }
   }
 
@@ -132,7 +130,7 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
 
   private static Content card(Optional<PricedListing> event, EventListingTexts words) {
     return event
-        .map(found -> new Content(200, EventCard.render(found, words)))
+        .map(found -> new Content(200, Map.of("card", EventCard.of(found, words))))
         .orElseGet(
             () ->
                 Content.notice(
@@ -151,7 +149,7 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
             .toList();
     return shown.isEmpty()
         ? Content.notice(200, words.text("shows.embedEmpty"), "")
-        : new Content(200, EventListingPage.renderList(shown, query, words));
+        : new Content(200, EventListingPage.listModel(shown, query, words));
   }
 
   private static <T> Future<T> onEventLoop(CompletionStage<T> stage) {
@@ -166,14 +164,12 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
         .putHeader(
             HttpHeaders.CACHE_CONTROL,
             content.status == 200 ? CacheHeaders.MOMENT : CacheHeaders.NEVER);
+    Map<String, Object> model = new HashMap<>(content.model);
+    model.put("keyHeader", pages.readsKeyHeader());
     PageDocument themed = document.withTheme(theme.get());
     PageResponses.sendHtml(
         request,
         themed.securityPolicy(null).replace(NO_FRAMING, framing),
-        themed.html(
-            texts,
-            language,
-            Map.of(),
-            Map.of("content", content.html, "key-header", pages.keyHeaderTag())));
+        themed.html(texts, language, model));
   }
 }

@@ -2,16 +2,19 @@ package io.seatkeeper.server.ticketing.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.text.PlainTextRenderer;
+import io.seatkeeper.server.text.HtmlTemplate;
+import io.seatkeeper.server.text.Markdown;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Renders events for calendars (RFC 5545) and feed readers (RFC 4287). */
 final class EventCalendarFeeds {
+  private static final HtmlTemplate FEED = HtmlTemplate.load("pages/feed");
   private static final DateTimeFormatter STAMP =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -42,7 +45,7 @@ final class EventCalendarFeeds {
         appendLine(text, "DTEND", STAMP.format(ends));
         appendLine(text, "SUMMARY", escapeCalendarText(show.name()));
         appendLine(text, "LOCATION", escapeCalendarText(show.place().fullAddress()));
-        appendLine(text, "DESCRIPTION", escapeCalendarText(PlainTextRenderer.render(show.text())));
+        appendLine(text, "DESCRIPTION", escapeCalendarText(Markdown.toPlainText(show.text())));
         appendLine(text, "URL", origin + EventListingPage.eventPath(show));
         appendLine(text, "END", "VEVENT");
       }
@@ -99,22 +102,23 @@ final class EventCalendarFeeds {
             .map(PublicEventListing::changed)
             .max(Instant::compareTo)
             .orElse(Instant.EPOCH);
-    StringBuilder xml =
-        new StringBuilder(
-            """
-            <?xml version="1.0" encoding="utf-8"?>
-            <feed xmlns="http://www.w3.org/2005/Atom">
-            <id>%1$s/</id><title>%2$s</title><updated>%3$s</updated>
-            <link rel="self" href="%1$s/shows.atom"/><link href="%1$s/"/>
-            """
-                .formatted(escapeXml(origin), escapeXml(texts.text("shows.title")), changed));
-    shows.stream()
-        .sorted((one, other) -> other.changed().compareTo(one.changed()))
-        .forEach(show -> xml.append(atomEntry(show, texts, origin)));
-    return xml.append("</feed>\n").toString().getBytes(UTF_8);
+    List<FeedEntry> entries =
+        shows.stream()
+            .sorted((one, other) -> other.changed().compareTo(one.changed()))
+            .map(show -> feedEntry(show, texts, origin))
+            .toList();
+    String title = texts.text("shows.title");
+    return FEED.render(
+            Map.of("origin", origin, "title", title, "updated", changed, "entries", entries))
+        // XML cannot represent these control characters, not even as entities.
+        .replaceAll("[\\p{Cntrl}&&[^\\t\\n]]", " ")
+        .getBytes(UTF_8);
   }
 
-  private static String atomEntry(PublicEventListing show, EventListingTexts texts, String origin) {
+  record FeedEntry(String path, String title, Instant updated, String author, String summary) {}
+
+  private static FeedEntry feedEntry(
+      PublicEventListing show, EventListingTexts texts, String origin) {
     Instant starts = show.starts();
     String when =
         starts == null
@@ -122,23 +126,13 @@ final class EventCalendarFeeds {
             : "%s, %s. "
                 .formatted(
                     texts.formatDay(starts, show.zone()), texts.formatTime(starts, show.zone()));
-    return """
-    <entry><id>%1$s</id><link href="%1$s"/><title>%2$s</title><updated>%3$s</updated>
-    <author><name>%4$s</name></author><summary>%5$s</summary></entry>
-    """
-        .formatted(
-            escapeXml(origin + EventListingPage.eventPath(show)),
-            escapeXml(show.name()),
-            show.changed(),
-            escapeXml(show.organiser().isEmpty() ? host(origin) : show.organiser()),
-            escapeXml(
-                (isCancelled(show) ? texts.saleStatus(show) + ". " : "")
-                    + when
-                    + show.place().fullAddress()));
-  }
-
-  /** Also replaces the control characters that XML cannot represent. */
-  private static String escapeXml(String text) {
-    return PageDocument.escape(text.replaceAll("[\\p{Cntrl}&&[^\\t\\n]]", " "));
+    return new FeedEntry(
+        EventListingPage.eventPath(show),
+        show.name(),
+        show.changed(),
+        show.organiser().isEmpty() ? host(origin) : show.organiser(),
+        (isCancelled(show) ? texts.saleStatus(show) + ". " : "")
+            + when
+            + show.place().fullAddress());
   }
 }

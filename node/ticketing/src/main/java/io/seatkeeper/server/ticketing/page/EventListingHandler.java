@@ -11,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -97,7 +98,7 @@ final class EventListingHandler {
                     texts,
                     language,
                     origin,
-                    lostOrderPage.link(language)));
+                    lostOrderPage.isMailEnabled()));
           }
         });
   }
@@ -114,8 +115,8 @@ final class EventListingHandler {
                     .orElse(null)));
   }
 
-  /** Continues with the markup of the seller's legal links, which all events share. */
-  void withLegalLinks(HttpServerRequest request, Consumer<String> then) {
+  /** Continues with the seller's legal links, which all events share. */
+  void withLegalLinks(HttpServerRequest request, Consumer<LegalPages> then) {
     withListings(
         source
             .listings()
@@ -127,18 +128,19 @@ final class EventListingHandler {
         shows ->
             then.accept(
                 shows.isEmpty()
-                    ? ""
-                    : shows.getFirst().legal().html(texts, VisitorLanguage.of(request))));
+                    ? LegalPages.NONE
+                    : shows.getFirst().legal().forFooter(texts, VisitorLanguage.of(request))));
   }
 
   /** The metadata for search engines and link previews in the head of an event's page. */
-  String headMarkup(HttpServerRequest request, @Nullable PublicEventListing show) {
+  Map<String, ?> metadata(HttpServerRequest request, @Nullable PublicEventListing show) {
     String origin = OwnOrigin.of(request);
     EventListingTexts showTexts = new EventListingTexts(texts, VisitorLanguage.of(request));
     return show == null
-        ? ""
-        : StructuredEventData.openGraphTags(show, showTexts, origin)
-            + StructuredEventData.jsonLdScript(List.of(show), origin);
+        ? Map.of()
+        : Map.of(
+            "openGraph", StructuredEventData.openGraph(show, showTexts, origin),
+            "jsonLd", StructuredEventData.jsonLd(List.of(show), origin));
   }
 
   private static void withListings(

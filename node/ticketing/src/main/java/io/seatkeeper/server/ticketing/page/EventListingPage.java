@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +31,47 @@ public final class EventListingPage {
 
   private final PageDocument document;
 
+  /** The productions whose first date is in one month; the heading is empty without a date. */
+  record MonthGroup(String heading, List<ProductionCard> productions) {}
+
+  /**
+   * The card of one event, or of all dates of a run.
+   *
+   * @param dates empty if there is only one
+   */
+  record ProductionCard(
+      String url,
+      String picture,
+      String when,
+      String name,
+      List<String> details,
+      boolean onSale,
+      String status,
+      String price,
+      List<DateLink> dates) {
+    boolean hasSeveralDates() {
+      return !dates.isEmpty();
+    }
+
+    List<DateLink> openDates() {
+      return dates.stream().limit(MAX_OPEN_DATES).toList();
+    }
+
+    List<DateLink> foldedDates() {
+      return dates.stream().skip(MAX_OPEN_DATES).toList();
+    }
+
+    boolean hasFoldedDates() {
+      return foldedCount() > 0;
+    }
+
+    int foldedCount() {
+      return dates.size() - MAX_OPEN_DATES;
+    }
+  }
+
+  record DateLink(String url, boolean onSale, String day, String time, List<String> notes) {}
+
   EventListingPage(LiveReloadFiles edited) {
     this.document = new PageDocument(edited, "shows/list.html");
   }
@@ -47,7 +88,7 @@ public final class EventListingPage {
    * The page in a visitor's language.
    *
    * @param all the listed events; at least one
-   * @param find the link to where buyers find their orders; empty for none
+   * @param mails whether buyers can have their order links resent
    */
   byte[] html(
       PageTheme theme,
@@ -56,87 +97,52 @@ public final class EventListingPage {
       PageTexts texts,
       String language,
       String origin,
-      String find) {
+      boolean mails) {
     List<List<PublicEventListing>> matching = byProduction(requested.filter(all));
     EventListingQuery query = requested.clampPage(matching.size());
-    List<List<PublicEventListing>> shows = query.pageOf(matching);
-    String items = renderPage(matching, query, new EventListingTexts(texts, language));
-    PublicEventListing.Branding letterhead = all.getFirst().letterhead();
+    List<PublicEventListing> openDates =
+        query.pageOf(matching).stream()
+            .flatMap(dates -> dates.stream().limit(MAX_OPEN_DATES))
+            .toList();
+    String venue = all.getFirst().letterhead().name();
     String title = texts.text(language, "shows.title");
-    return document
-        .withTheme(theme)
-        .html(
-            texts,
-            language,
-            Map.of(
-                "title", letterhead.name().isEmpty() ? title : letterhead.name() + " · " + title),
-            Map.of(
-                "head",
-                StructuredEventData.jsonLdScript(
-                    shows.stream().flatMap(dates -> dates.stream().limit(MAX_OPEN_DATES)).toList(),
-                    origin),
-                "items",
-                items,
-                "legal",
-                all.getFirst().legal().html(texts, language),
-                "find",
-                find));
+    Map<String, Object> model =
+        new HashMap<>(pageModel(matching, query, new EventListingTexts(texts, language)));
+    model.put("title", venue.isEmpty() ? title : venue + " · " + title);
+    model.put("jsonLd", StructuredEventData.jsonLd(openDates, origin));
+    model.put("legal", all.getFirst().legal().forFooter(texts, language));
+    model.put("mails", mails);
+    return document.withTheme(theme).html(texts, language, model);
   }
 
-  /** The search, cards and page links that a URL's query selects, for another document. */
-  public static String renderList(
+  /** The model of {@code event-list.mustache} for a URL's query, for another document. */
+  public static Map<String, ?> listModel(
       List<PublicEventListing> all, @Nullable String urlQuery, EventListingTexts words) {
     EventListingQuery query = EventListingQuery.parse(urlQuery);
     List<List<PublicEventListing>> matching = byProduction(query.filter(all));
-    return renderPage(matching, query.clampPage(matching.size()), words);
+    return pageModel(matching, query.clampPage(matching.size()), words);
   }
 
-  private static String renderPage(
+  private static Map<String, ?> pageModel(
       List<List<PublicEventListing>> matching, EventListingQuery query, EventListingTexts words) {
-    List<List<PublicEventListing>> shows = query.pageOf(matching);
-    boolean searchable = matching.size() >= MIN_SEARCHED || !query.search().isEmpty();
-    return (searchable ? searchForm(query, words) : "")
-        + (shows.isEmpty()
-            ? "<p role=\"status\">" + PageDocument.escape(words.text("shows.searchNone")) + "</p>"
-            : renderItems(shows, words, query.source()))
-        + pageLinks(query, matching.size(), words);
-  }
-
-  private static String searchForm(EventListingQuery query, EventListingTexts words) {
-    return """
-    <form class="search" role="search" action="/"><input type="search" name="search" value="%s" \
-    maxlength="%d" aria-label="%3$s" placeholder="%3$s"><button>%4$s</button>%5$s</form>
-    """
-        .formatted(
-            PageDocument.escape(query.search()),
-            EventListingQuery.MAX_SEARCH_CHARACTERS,
-            PageDocument.escape(words.text("shows.search")),
-            PageDocument.escape(words.text("shows.searchButton")),
-            query.source().parameters().entrySet().stream()
-                .map(
-                    each ->
-                        "<input type=\"hidden\" name=\"%s\" value=\"%s\">"
-                            .formatted(each.getKey(), PageDocument.escape(each.getValue())))
-                .collect(Collectors.joining()));
-  }
-
-  private static String pageLinks(EventListingQuery query, int events, EventListingTexts words) {
-    String link = "<a rel=\"%s\" href=\"%s\">%s</a>";
     int page = query.page();
-    String links =
-        (page == 1
-                ? ""
-                : link.formatted(
-                    "prev",
-                    PageDocument.escape(query.pageUrl(page - 1)),
-                    PageDocument.escape(words.text("shows.earlier"))))
-            + (page == EventListingQuery.pageCount(events)
-                ? ""
-                : link.formatted(
-                    "next",
-                    PageDocument.escape(query.pageUrl(page + 1)),
-                    PageDocument.escape(words.text("shows.later"))));
-    return links.isEmpty() ? "" : "<nav>" + links + "</nav>";
+    int pages = EventListingQuery.pageCount(matching.size());
+    return Map.of(
+        "isList", true,
+        "searchable", matching.size() >= MIN_SEARCHED || !query.search().isEmpty(),
+        "search", query.search(),
+        "maxSearchLength", EventListingQuery.MAX_SEARCH_CHARACTERS,
+        "source", hiddenFields(query.source()),
+        "months", byMonth(query.pageOf(matching), words, query.source()),
+        "paged", pages > 1,
+        "previousUrl", page == 1 ? "" : query.pageUrl(page - 1),
+        "nextUrl", page == pages ? "" : query.pageUrl(page + 1));
+  }
+
+  private static List<Map<String, String>> hiddenFields(OrderSource source) {
+    return source.parameters().entrySet().stream()
+        .map(parameter -> Map.of("key", parameter.getKey(), "value", parameter.getValue()))
+        .toList();
   }
 
   /** Groups the dates of each run. One with a name of its own is another event to a buyer. */
@@ -150,26 +156,22 @@ public final class EventListingPage {
     return List.copyOf(productions.values());
   }
 
-  private static String renderItems(
-      List<List<PublicEventListing>> productions, EventListingTexts showTexts, OrderSource source) {
-    StringBuilder html = new StringBuilder();
-    String month = "";
+  private static List<MonthGroup> byMonth(
+      List<List<PublicEventListing>> productions, EventListingTexts texts, OrderSource source) {
+    List<MonthGroup> months = new ArrayList<>();
     for (List<PublicEventListing> dates : productions) {
       PublicEventListing show = dates.getFirst();
       Instant starts = show.starts();
-      String its = starts == null ? "" : showTexts.formatMonth(starts, show.zone());
-      if (html.isEmpty() || !its.equals(month)) {
-        html.append(html.isEmpty() ? "" : "</ul>\n")
-            .append(its.isEmpty() ? "" : "<h2>" + PageDocument.escape(its) + "</h2>\n")
-            .append("<ul>\n");
+      String heading = starts == null ? "" : texts.formatMonth(starts, show.zone());
+      if (months.isEmpty() || !months.getLast().heading().equals(heading)) {
+        months.add(new MonthGroup(heading, new ArrayList<>()));
       }
-      month = its;
-      html.append(renderCard(dates, showTexts, source));
+      months.getLast().productions().add(card(dates, texts, source));
     }
-    return html.append(html.isEmpty() ? "" : "</ul>").toString();
+    return months;
   }
 
-  private static String renderCard(
+  private static ProductionCard card(
       List<PublicEventListing> dates, EventListingTexts texts, OrderSource source) {
     PublicEventListing show = bestDate(dates);
     PublicEventListing cheapest =
@@ -181,25 +183,16 @@ public final class EventListingPage {
                         && date.minAmount() >= 0)
             .min(Comparator.comparingLong(PublicEventListing::minAmount))
             .orElse(show);
-    String picture =
-        show.picture().isEmpty()
-            ? ""
-            : "<img src=\"/v1/pictures/%s\" alt=\"\" loading=\"lazy\">"
-                .formatted(PageDocument.escape(show.picture()));
-    return """
-    <li class="production"><a class="show" href="%s">%s<span class="about"><span class="when">%s</span><b>%s</b>%s\
-    <span class="sale"><b%s>%s</b> %s</span></span></a>%s</li>
-    """
-        .formatted(
-            PageDocument.escape(source.appendTo(eventPath(show))),
-            picture,
-            PageDocument.escape(texts.formatDates(dates)),
-            PageDocument.escape(show.name()),
-            spans(show, DETAILS.stream().filter(fact -> !varies(dates, fact)).toList()),
-            show.sale() == PublicEventListing.Sale.ON_SALE ? " class=\"open\"" : "",
-            PageDocument.escape(texts.saleStatus(show)),
-            PageDocument.escape(texts.lowestPrice(cheapest)),
-            dates.size() == 1 ? "" : renderDates(dates, show, texts, source));
+    return new ProductionCard(
+        source.appendTo(eventPath(show)),
+        show.picture(),
+        texts.formatDates(dates),
+        show.name(),
+        factsOf(show, DETAILS.stream().filter(fact -> !varies(dates, fact)).toList()),
+        show.sale() == PublicEventListing.Sale.ON_SALE,
+        texts.saleStatus(show),
+        texts.lowestPrice(cheapest),
+        dates.size() == 1 ? List.of() : dateLinks(dates, show, texts, source));
   }
 
   /** The date that a card leads to: the first of those with the best chance of a ticket. */
@@ -217,7 +210,7 @@ public final class EventListingPage {
                 }));
   }
 
-  private static String renderDates(
+  private static List<DateLink> dateLinks(
       List<PublicEventListing> dates,
       PublicEventListing card,
       EventListingTexts texts,
@@ -229,33 +222,18 @@ public final class EventListingPage {
     if (varies(dates, PublicEventListing::minAmount)) {
       notes.add(texts::lowestPrice);
     }
-    List<String> links =
-        dates.stream().map(date -> renderDate(date, spans(date, notes), texts, source)).toList();
-    int open = Math.min(links.size(), MAX_OPEN_DATES);
-    String first = "<ul class=\"dates\">" + String.join("", links.subList(0, open)) + "</ul>";
-    return open == links.size()
-        ? first
-        : "%s<details><summary>%s (%s)</summary><ul class=\"dates\">%s</ul></details>"
-            .formatted(
-                first,
-                PageDocument.escape(texts.text("shows.moreDates")),
-                links.size() - open,
-                String.join("", links.subList(open, links.size())));
+    return dates.stream().map(date -> dateLink(date, factsOf(date, notes), texts, source)).toList();
   }
 
-  private static String renderDate(
-      PublicEventListing date, String notes, EventListingTexts texts, OrderSource source) {
+  private static DateLink dateLink(
+      PublicEventListing date, List<String> notes, EventListingTexts texts, OrderSource source) {
     Instant starts = date.starts();
-    return "<li><a%s href=\"%s\"><b>%s</b> %s %s</a></li>"
-        .formatted(
-            date.sale() == PublicEventListing.Sale.ON_SALE ? "" : " class=\"unavailable\"",
-            PageDocument.escape(source.appendTo(eventPath(date))),
-            PageDocument.escape(
-                starts == null
-                    ? date.name()
-                    : texts.formatDate(starts.atZone(date.zone()), "MMMEd")),
-            starts == null ? "" : PageDocument.escape(texts.formatTime(starts, date.zone())),
-            notes);
+    return new DateLink(
+        source.appendTo(eventPath(date)),
+        date.sale() == PublicEventListing.Sale.ON_SALE,
+        starts == null ? date.name() : texts.formatDate(starts.atZone(date.zone()), "MMMEd"),
+        starts == null ? "" : texts.formatTime(starts, date.zone()),
+        notes);
   }
 
   private static boolean varies(
@@ -263,13 +241,9 @@ public final class EventListingPage {
     return dates.stream().map(fact).distinct().count() > 1;
   }
 
-  private static String spans(
+  private static List<String> factsOf(
       PublicEventListing date, List<Function<PublicEventListing, String>> facts) {
-    return facts.stream()
-        .map(fact -> fact.apply(date))
-        .filter(text -> !text.isEmpty())
-        .map(text -> "<span>" + PageDocument.escape(text) + "</span>")
-        .collect(Collectors.joining());
+    return facts.stream().map(fact -> fact.apply(date)).filter(text -> !text.isEmpty()).toList();
   }
 
   /** The path of an event's page. Event keys need no escaping. */

@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.server.text.HtmlTemplate;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.files.ImportMap;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
@@ -17,11 +18,11 @@ import java.util.stream.Collectors;
  * Inlines an HTML document's icon, styles and {@code page-start.js}: a phone would wait as long for
  * each of them as for all the modules.
  *
- * @param inlined the unescaped values of the template's {@code @name@} placeholders
+ * @param inlined the contents of the inlined files, by their names in the template
  * @param policy the Content-Security-Policy that lets it run
  */
-record HtmlInliner(String template, Map<String, String> inlined, String policy) {
-  private static final String ROOT = "<html lang=\"@lang@\"";
+record HtmlInliner(HtmlTemplate template, Map<String, String> inlined, String policy) {
+  private static final String ROOT = "<html lang=\"{{lang}}\"";
   private static final String ENTRY = "<script type=\"module\" id=\"entry\"";
   private static final Pattern ICON = Pattern.compile("(?<=rel=\"icon\" href=\")/page/[\\w.-]+");
   private static final Pattern STYLES =
@@ -56,58 +57,24 @@ record HtmlInliner(String template, Map<String, String> inlined, String policy) 
                           .results()
                           .map(link -> read.apply(link.group()))
                           .collect(Collectors.joining()));
-                  return "<style>@style@</style>\n";
+                  return "<style>{{{style}}}</style>\n";
                 });
     template =
         FILE.matcher(template)
             .replaceAll(file -> folder + file.group().substring(StaticFiles.PAGE.length()))
-            .replace(ENTRY, "<script type=\"module\">@start@</script>\n" + texts + "\n" + ENTRY);
-    return withPolicy(template, inlined);
+            .replace(ROOT, ROOT + "{{>pages/theme-attributes}}")
+            .replace(ENTRY, "<script type=\"module\">{{{start}}}</script>\n" + texts + "\n" + ENTRY);
+    return withPolicy(HtmlTemplate.of(template), inlined);
   }
 
-  /**
-   * Adds the venue's colors to the styles, and its name and images to the root element, where
-   * scripts read them. Fills {@code @venue@}, {@code @venue-small@} for pages that crowds load, and
-   * {@code @venue-name@}, which has no header image.
-   */
+  /** Adds the venue's colors to the styles. */
   HtmlInliner withTheme(PageTheme theme) {
     Map<String, String> themed = new HashMap<>(inlined);
     themed.merge("style", theme.css(), String::concat);
-    String attributes =
-        attribute("data-venue", theme.venue())
-            + attribute("data-logo", theme.logo())
-            + attribute("data-header-image", theme.headerImage());
-    return withPolicy(
-        template
-            .replace(ROOT, ROOT + attributes)
-            .replace("@venue@", venueHeader(theme, theme.headerImage()))
-            .replace("@venue-name@", venueHeader(theme, ""))
-            .replace("@venue-small@", venueHeader(theme, theme.banner())),
-        themed);
+    return withPolicy(template, themed);
   }
 
-  private static String venueHeader(PageTheme theme, String headerImage) {
-    String name = image("logo", theme.logo()) + PageDocument.escape(theme.venue());
-    String content =
-        image("header-image", headerImage)
-            + (name.isEmpty() ? "" : "<p class=\"house\">" + name + "</p>");
-    return content.isEmpty() ? "" : "<header class=\"venue\">" + content + "</header>";
-  }
-
-  private static String image(String className, String url) {
-    return url.isEmpty()
-        ? ""
-        : "<img"
-            + attribute("class", className)
-            + attribute("src", url)
-            + " alt=\"\" fetchpriority=\"low\">";
-  }
-
-  private static String attribute(String name, String value) {
-    return value.isEmpty() ? "" : " " + name + "=\"" + PageDocument.escape(value) + "\"";
-  }
-
-  private static HtmlInliner withPolicy(String template, Map<String, String> inlined) {
+  private static HtmlInliner withPolicy(HtmlTemplate template, Map<String, String> inlined) {
     return new HtmlInliner(
         template,
         Map.copyOf(inlined),

@@ -12,24 +12,14 @@ public record LegalPages(
     @Nullable String contact) {
   public static final LegalPages NONE = new LegalPages(null, null, null, null);
 
-  /** The links and the contact, for a footer. */
-  String html(PageTexts texts, String language) {
-    String links =
-        link(terms, texts.text(language, "common.legal.terms"))
-            + link(privacy, texts.text(language, "common.legal.privacy"))
-            + link(imprint, texts.text(language, "common.legal.imprint"));
+  /** The model of {@code legal-links.mustache}, in which the contact is a whole sentence. */
+  LegalPages forFooter(PageTexts texts, String language) {
     return contact == null || contact.isEmpty()
-        ? links
-        : links
-            + "<span>"
-            + PageDocument.escape(
-                texts.text(language, "common.contact").replace("{contact}", contact))
-            + "</span>";
-  }
-
-  private static String link(@Nullable String url, String name) {
-    return url == null || url.isEmpty()
-        ? ""
-        : "<a href=\"" + PageDocument.escape(url) + "\">" + PageDocument.escape(name) + "</a>";
+        ? this
+        : new LegalPages(
+            terms,
+            privacy,
+            imprint,
+            texts.text(language, "common.contact").replace("{contact}", contact));
   }
 }

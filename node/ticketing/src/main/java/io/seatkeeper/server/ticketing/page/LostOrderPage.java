@@ -9,13 +9,11 @@ import java.util.function.BooleanSupplier;
 final class LostOrderPage {
   static final String PATH = "/orders";
 
-  private final PageTexts texts;
   private final BooleanSupplier mailEnabled;
   private final PageDocument document;
   private final PageDocument withoutMail;
 
-  LostOrderPage(PageTexts texts, BooleanSupplier mailEnabled, LiveReloadFiles edited) {
-    this.texts = texts;
+  LostOrderPage(BooleanSupplier mailEnabled, LiveReloadFiles edited) {
     this.mailEnabled = mailEnabled;
     this.document = new PageDocument(edited, "shows/orders.html");
     this.withoutMail = new PageDocument(edited, "shows/no-mail.html");
@@ -25,14 +23,8 @@ final class LostOrderPage {
     return mailEnabled.getAsBoolean() ? document : withoutMail;
   }
 
-  /** The markup of a link to this page; empty if email is disabled. */
-  String link(String language) {
-    String words = PageDocument.escape(texts.text(language, "common.findOrder"));
-    return mailEnabled.getAsBoolean() ? "<a href=\"" + PATH + "\">" + words + "</a>" : "";
-  }
-
-  /** The attribute that tells a page's element that email is enabled; otherwise empty. */
-  String mailAttribute() {
-    return mailEnabled.getAsBoolean() ? " mails" : "";
+  /** Whether other pages link to this one. */
+  boolean isMailEnabled() {
+    return mailEnabled.getAsBoolean();
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.samskivert.mustache.Mustache;
 import io.seatkeeper.server.payment.CardForm;
 import io.seatkeeper.server.ticketing.appearance.PageTheme;
 import io.seatkeeper.server.ticketing.page.files.PageFile;
@@ -9,22 +10,25 @@ import io.seatkeeper.server.ticketing.page.files.StaticFiles;
 import io.seatkeeper.server.ticketing.page.files.WebLibrary;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the pages' HTML documents: identical for everyone apart from the language and the names
- * filled in.
+ * One of the pages' HTML documents: a template that is identical for everyone apart from the
+ * language and the values filled in.
  */
 public final class PageDocument {
-  /** Stands for a text such as {@code line.title}, or for a value passed to the document. */
-  private static final Pattern PLACEHOLDER = Pattern.compile("@([\\w.-]+)@");
+  /** In a template, {@code text.line.title} is the text {@code line.title}. */
+  private static final String TEXT = "text.";
 
-  /** Followed by a text bundle's name, a placeholder for that bundle's current version. */
-  private static final String TEXTS_OF = "texts.of.";
+  /** In a template, followed by a text bundle's name: that bundle's current version. */
+  private static final String VERSION_OF = "versionOf.";
 
   private static final Pattern CODE = Pattern.compile("`([^`]*)`");
+
+  /** Receives its section's text already escaped. */
+  private static final Mustache.Lambda BACKTICKS_AS_CODE =
+      (section, html) -> html.write(CODE.matcher(section.execute()).replaceAll("<code>$1</code>"));
 
   private final LiveReloadFiles liveReload;
   private final String file;
@@ -83,14 +87,14 @@ public final class PageDocument {
    */
   static PageDocument withImmutableFiles(
       LiveReloadFiles edited, String file, PageTextBundles bundles) {
-    String version = '?' + PageFile.VERSION + '@' + TEXTS_OF + bundles.fileName() + '@';
+    String version = '?' + PageFile.VERSION + "{{" + VERSION_OF + bundles.fileName() + "}}";
     return new PageDocument(
         edited, file, StaticFiles.BUILT_IN.folder(), textsScriptTag(bundles, version));
   }
 
   private static String textsScriptTag(PageTextBundles bundles, String version) {
     return "<script type=\"module\" src=\"%s\"></script>"
-        .formatted(PageTexts.path("@lang@", bundles.fileName()) + version);
+        .formatted(PageTexts.path("{{lang}}", bundles.fileName()) + version);
   }
 
   private String readSource() {
@@ -132,50 +136,37 @@ public final class PageDocument {
             + String.join(" ", cards.frames());
   }
 
-  /**
-   * Renders the document, filling in its {@code @name@} placeholders.
-   *
-   * @param names values to escape
-   * @param markup values to insert unescaped
-   */
-  public byte[] html(
-      PageTexts texts, String language, Map<String, String> names, Map<String, String> markup) {
+  /** Renders the document. Every template also has the texts, the language and the theme. */
+  public byte[] html(PageTexts texts, String language, Map<String, ?> model) {
     HtmlInliner inliner = currentInliner();
-    return PLACEHOLDER
-        .matcher(inliner.template())
-        .replaceAll(
-            placeholder -> {
-              String part =
-                  markup.getOrDefault(
-                      placeholder.group(1), inliner.inlined().get(placeholder.group(1)));
-              return Matcher.quoteReplacement(
-                  part == null
-                      ? resolvePlaceholder(placeholder.group(1), texts, language, names)
-                      : part);
-            })
+    return inliner
+        .template()
+        .render(model, name -> sharedValue(name, inliner, texts, language))
         .getBytes(UTF_8);
   }
 
-  private static String resolvePlaceholder(
-      String placeholder, PageTexts texts, String language, Map<String, String> names) {
-    if (placeholder.equals("lang")) {
-      return language;
+  private @Nullable Object sharedValue(
+      String name, HtmlInliner inliner, PageTexts texts, String language) {
+    if (name.startsWith(TEXT)) {
+      return texts.text(language, name.substring(TEXT.length()));
     }
-    if (placeholder.startsWith(TEXTS_OF)) {
-      return texts.version(language, placeholder.substring(TEXTS_OF.length()));
+    if (name.startsWith(VERSION_OF)) {
+      return texts.version(language, name.substring(VERSION_OF.length()));
     }
-    String name = names.get(placeholder);
-    return name != null
-        ? escape(name)
-        : CODE.matcher(escape(texts.text(language, placeholder))).replaceAll("<code>$1</code>");
+    return switch (name) {
+      case "lang" -> language;
+      case "theme" -> theme;
+      case "largeHeader" -> venueHeader(theme.headerImage());
+      case "smallHeader" -> venueHeader(theme.banner());
+      case "nameHeader" -> venueHeader("");
+      case "backticksAsCode" -> BACKTICKS_AS_CODE;
+      default -> inliner.inlined().get(name);
+    };
   }
 
-  /** Escapes a text for HTML and XML, including attribute values. */
-  public static String escape(String text) {
-    return text.replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("\"", "&quot;")
-        .replace("@", "&#64;");
+  /** The model of {@code venue-header.mustache}; null if the header would be empty. */
+  private @Nullable Map<String, ?> venueHeader(String image) {
+    boolean named = !theme.venue().isEmpty() || !theme.logo().isEmpty();
+    return named || !image.isEmpty() ? Map.of("image", image, "named", named) : null;
   }
 }

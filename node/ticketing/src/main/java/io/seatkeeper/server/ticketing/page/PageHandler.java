@@ -136,7 +136,7 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     this.shops = shops;
     this.texts = texts;
     this.policy = policy;
-    this.lostOrderPage = new LostOrderPage(texts, mails, liveReload);
+    this.lostOrderPage = new LostOrderPage(mails, liveReload);
     this.listings = new EventListingHandler(listings, texts, lostOrderPage, liveReload);
   }
 
@@ -154,9 +154,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     return new PageDocument(liveReload, file);
   }
 
-  /** Fills {@code @key-header@}, by which {@code link-key.js} knows how to send a key. */
-  public String keyHeaderTag() {
-    return upgraded.getAsBoolean() ? "<meta name=\"key-header\">" : "";
+  /** Whether documents have the tag by which {@code link-key.js} knows how to send a key. */
+  public boolean readsKeyHeader() {
+    return upgraded.getAsBoolean();
   }
 
   /** The event whose page or order a request reads; null for any other request. */
@@ -211,20 +211,19 @@ public final class PageHandler implements Handler<HttpServerRequest> {
       listings.respond(request, path, theme.get());
     } else if (path.equals(LostOrderPage.PATH)) {
       listings.withLegalLinks(
-          request,
-          legal -> send(request, lostOrderPage.document(), Map.of(), Map.of("legal", legal), null));
+          request, legal -> send(request, lostOrderPage.document(), Map.of("legal", legal)));
     } else if (BOX_OFFICE_PATHS.contains(path)) {
       // It frames the embedded shop as a preview.
       PageResponses.sendHtml(
           request,
           boxOfficeDocument.securityPolicy(null) + "; frame-src 'self'",
-          boxOfficeDocument.html(texts, VisitorLanguage.of(request), Map.of(), Map.of()));
+          boxOfficeDocument.html(texts, VisitorLanguage.of(request), Map.of()));
     } else if (path.equals(CARD_TEST)) {
       // Only here may the provider's script run in the box office.
       CardForm cards = policy.cardForm("live".equals(request.query()) ? Mode.LIVE : Mode.TEST);
-      sendDocument(request, boxOfficeDocument, Map.of(), Map.of(), cards);
+      sendDocument(request, boxOfficeDocument, Map.of(), cards);
     } else if (path.equals(DOOR)) {
-      sendDocument(request, checkInDocument, Map.of(), Map.of(), null);
+      sendDocument(request, checkInDocument, Map.of(), null);
     } else if (!event.isEmpty()) {
       withAccess(
           request,
@@ -243,10 +242,9 @@ public final class PageHandler implements Handler<HttpServerRequest> {
                   .otherwise("")
                   .onSuccess(key -> sendOrder(request, order.getFirst(), order.getLast(), key)));
     } else if (!ticket.isEmpty() && ticket.getLast().equals(RECEIPT)) {
-      sendBelowOrder(
-          request, receiptDocument, Map.of("event", ticket.get(0), "order", ticket.get(1)));
+      send(request, receiptDocument, Map.of("event", ticket.get(0), "order", ticket.get(1)));
     } else if (!ticket.isEmpty()) {
-      sendBelowOrder(
+      send(
           request,
           ticketDocument,
           Map.of("event", ticket.get(0), "order", ticket.get(1), "ticket", ticket.get(2)));
@@ -326,62 +324,31 @@ public final class PageHandler implements Handler<HttpServerRequest> {
             send(
                 request,
                 queueDocument,
-                Map.of("event", event, "key", key, "shop", shop),
-                Map.of(
-                    "cards",
-                    cardAttributes(cards),
-                    "mails",
-                    lostOrderPage.mailAttribute(),
-                    "legal",
-                    legal),
+                Map.of("event", event, "key", key, "shop", shop, "legal", legal),
                 cards));
   }
 
   /** Sends the seat selection page, which also takes payment if there is a key. */
   private void sendSeats(
       HttpServerRequest request, String event, String key, @Nullable PublicEventListing show) {
-    CardForm cards = cardFormFor(key);
-    send(
-        request,
-        eventDocument,
-        Map.of("event", event, "key", key),
-        Map.of(
-            "head",
-            listings.headMarkup(request, show),
-            "cards",
-            key.isEmpty() && policy.isPaymentDown(Mode.LIVE)
-                ? " payment-down"
-                : cardAttributes(cards),
-            "mails",
-            lostOrderPage.mailAttribute()),
-        cards);
+    Map<String, Object> model = new HashMap<>(listings.metadata(request, show));
+    model.put("event", event);
+    model.put("key", key);
+    model.put("paymentDown", key.isEmpty() && policy.isPaymentDown(Mode.LIVE));
+    send(request, eventDocument, model, cardFormFor(key));
   }
 
   /** Sends an order's page, with a card form to pay the difference after a change of seats. */
   private void sendOrder(HttpServerRequest request, String event, String order, String key) {
-    CardForm cards = cardFormFor(key);
     send(
         request,
         orderDocument,
         Map.of("event", event, "order", order, "key", key),
-        Map.of("cards", cardAttributes(cards), "mails", lostOrderPage.mailAttribute()),
-        cards);
-  }
-
-  private void sendBelowOrder(
-      HttpServerRequest request, PageDocument document, Map<String, String> names) {
-    send(request, document, names, Map.of("mails", lostOrderPage.mailAttribute()), null);
+        cardFormFor(key));
   }
 
   private @Nullable CardForm cardFormFor(String key) {
     return key.isEmpty() ? null : policy.cardForm(key.startsWith(LIVE_KEY) ? Mode.LIVE : Mode.TEST);
-  }
-
-  private static String cardAttributes(@Nullable CardForm cards) {
-    return cards == null
-        ? ""
-        : " card-key=\"%s\" card-script=\"%s\""
-            .formatted(PageDocument.escape(cards.key()), PageDocument.escape(cards.script()));
   }
 
   /** Sends the queue in front of a shop's own page, or redirects there if the event has none. */
@@ -438,29 +405,31 @@ public final class PageHandler implements Handler<HttpServerRequest> {
     }
   }
 
-  private void send(HttpServerRequest request, PageDocument document, Map<String, String> names) {
-    send(request, document, names, Map.of(), null);
+  private void send(HttpServerRequest request, PageDocument document, Map<String, ?> model) {
+    send(request, document, model, null);
   }
 
   /** Sends a page for buyers, which has the venue's appearance. */
   private void send(
       HttpServerRequest request,
       PageDocument document,
-      Map<String, String> names,
-      Map<String, String> markup,
+      Map<String, ?> model,
       @Nullable CardForm cards) {
-    sendDocument(request, document.withTheme(theme.get()), names, markup, cards);
+    sendDocument(request, document.withTheme(theme.get()), model, cards);
   }
 
   private void sendDocument(
       HttpServerRequest request,
       PageDocument document,
-      Map<String, String> names,
-      Map<String, String> markup,
+      Map<String, ?> model,
       @Nullable CardForm cards) {
-    Map<String, String> all = new HashMap<>(markup);
-    all.put("key-header", keyHeaderTag());
-    byte[] html = document.html(texts, VisitorLanguage.of(request), names, all);
+    Map<String, Object> all = new HashMap<>(model);
+    all.put("keyHeader", readsKeyHeader());
+    all.put("mails", lostOrderPage.isMailEnabled());
+    if (cards != null) {
+      all.put("cards", cards);
+    }
+    byte[] html = document.html(texts, VisitorLanguage.of(request), all);
     PageResponses.sendHtml(request, document.securityPolicy(cards), html);
   }
 }

@@ -1,6 +1,6 @@
 package io.seatkeeper.server.ticketing.page;
 
-import io.seatkeeper.server.text.PlainTextRenderer;
+import io.seatkeeper.server.text.Markdown;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -17,39 +17,36 @@ final class StructuredEventData {
 
   private StructuredEventData() {}
 
-  /** A script element with the shows as structured data; it runs nothing. */
-  static String jsonLdScript(List<PublicEventListing> shows, String origin) {
+  record Property(String key, String value) {}
+
+  /** The shows as structured data, safe to insert into a script element without escaping. */
+  static String jsonLd(List<PublicEventListing> shows, String origin) {
     JsonArray all = new JsonArray();
     shows.forEach(show -> all.add(eventJson(show, origin)));
-    // Within a script element only an end of it means anything.
-    String json = all.encode().replace("<", "\\u003c");
-    return "<script type=\"application/ld+json\">" + json + "</script>";
+    // Browsers decode no entities in a script element, and only "<" can end it.
+    return all.encode().replace("<", "\\u003c");
   }
 
-  /** The Open Graph tags for link previews. */
-  static String openGraphTags(PublicEventListing show, EventListingTexts texts, String origin) {
+  /** The Open Graph properties for link previews. */
+  static List<Property> openGraph(PublicEventListing show, EventListingTexts texts, String origin) {
     Instant starts = show.starts();
     String when =
         starts == null
             ? ""
             : texts.formatDay(starts, show.zone()) + ", " + texts.formatTime(starts, show.zone());
     String about =
-        Stream.of(when, show.place().nameAndTown(), PlainTextRenderer.render(show.text()))
+        Stream.of(when, show.place().nameAndTown(), Markdown.toPlainText(show.text()))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" · "));
-    return metaTag("og:type", "website")
-        + metaTag("og:site_name", show.letterhead().name())
-        + metaTag("og:title", show.name())
-        + metaTag("og:url", origin + EventListingPage.eventPath(show))
-        + metaTag("og:description", about.length() > 300 ? about.substring(0, 300) : about)
-        + (show.picture().isEmpty() ? "" : metaTag("og:image", pictureUrl(show, origin)));
-  }
-
-  private static String metaTag(String property, String content) {
-    return content.isEmpty()
-        ? ""
-        : "<meta property=\"%s\" content=\"%s\">\n"
-            .formatted(property, PageDocument.escape(content));
+    return Stream.of(
+            new Property("type", "website"),
+            new Property("site_name", show.letterhead().name()),
+            new Property("title", show.name()),
+            new Property("url", origin + EventListingPage.eventPath(show)),
+            new Property("description", about.length() > 300 ? about.substring(0, 300) : about),
+            new Property("image", show.picture().isEmpty() ? "" : pictureUrl(show, origin)))
+        .filter(property -> !property.value().isEmpty())
+        .toList();
   }
 
   private static JsonObject eventJson(PublicEventListing show, String origin) {
@@ -67,7 +64,7 @@ final class StructuredEventData {
     putIfNotEmpty(
         event,
         "description",
-        show.text().isEmpty() ? show.subtitle() : PlainTextRenderer.render(show.text()));
+        show.text().isEmpty() ? show.subtitle() : Markdown.toPlainText(show.text()));
     if (!show.picture().isEmpty()) {
       event.put("image", new JsonArray().add(pictureUrl(show, origin)));
     }

@@ -95,7 +95,7 @@ class LiveReloadFilesTest {
     page.enableLiveReload(folder);
     assertThat(get("/door", "none").body()).contains("<door-page");
 
-    write("door/door.html", "<html lang=\"@lang@\">edited");
+    write("door/door.html", "<html lang=\"{{lang}}\">edited");
 
     assertThat(get("/door", "none").body()).isEqualTo("<html lang=\"en\">edited");
   }

@@ -67,7 +67,7 @@ class PageHandlerTest {
     }
     String page = text(PAGE.send(request));
 
-    assertThat(page).contains("<html lang=\"" + language + "\">").doesNotContain("@lang@");
+    assertThat(page).contains("<html lang=\"" + language + "\">").doesNotContain("{{lang}}");
     Matcher texts = Pattern.compile("src=\"(/page/texts/[^\"]+)\"").matcher(page);
     assertThat(texts.find()).isTrue();
     assertThat(texts.group(1)).contains("/" + language + "/");
@@ -89,7 +89,7 @@ class PageHandlerTest {
 
     assertThat(stranger)
         .contains("Ce lien ne mène pas à la boutique", "<code>http.allowed-origins</code>")
-        .doesNotContain("@line.");
+        .doesNotContain("{{text.");
   }
 
   @Test
@@ -176,8 +176,8 @@ class PageHandlerTest {
 
   @Test
   void shouldEscapeTheEventsName() {
-    assertThat(text(PAGE.get("/e/%22%3E%3Cscript%3E@key@")))
-        .contains("event=\"&quot;&gt;&lt;script&gt;&#64;key&#64;\"")
+    assertThat(text(PAGE.get("/e/%22%3E%3Cscript%3E%7B%7Bkey%7D%7D")))
+        .contains("event=\"&quot;&gt;&lt;script&gt;{{key}}\"")
         .doesNotContain("\"><script>");
   }
 

@@ -49,7 +49,8 @@ class PageTextsTest {
   /** The texts of the pages that the node writes itself. */
   private static final Pattern IN_JAVA = Pattern.compile("text\\(\"(\\w+\\.\\w+)\"\\)");
 
-  private static final Pattern IN_DOCUMENT = Pattern.compile("@(\\w+\\.\\w+)@");
+  private static final Path TEMPLATES = Path.of("src/main/resources/templates");
+  private static final Pattern IN_DOCUMENT = Pattern.compile("\\{\\{text\\.([\\w.]+)}}");
   private static final Pattern PLACE = Pattern.compile("\\{\\w+}");
 
   private static final Map<String, String> SOURCES = new HashMap<>();
@@ -63,8 +64,9 @@ class PageTextsTest {
 
   @BeforeAll
   static void readPages() throws IOException {
-    try (Stream<Path> files = Files.walk(PAGE)) {
-      for (Path file : files.filter(path -> path.toString().matches(".*\\.(js|html)")).toList()) {
+    try (Stream<Path> files = Stream.concat(Files.walk(PAGE), Files.walk(TEMPLATES))) {
+      for (Path file :
+          files.filter(path -> path.toString().matches(".*\\.(js|html|mustache)")).toList()) {
         SOURCES.put(String.valueOf(file.getFileName()), Files.readString(file, UTF_8));
       }
     }

@@ -65,7 +65,7 @@ class AppearanceTest {
     ImageIO.write(new BufferedImage(900, 900, BufferedImage.TYPE_INT_RGB), "jpeg", jpeg);
     String name = node.sendPicture(jpeg.toByteArray());
     succeeded(
-        node.put("/v1/profile", JsonObject.of("name", "\"Q\" <@lang@>", "logo", name).encode()));
+        node.put("/v1/profile", JsonObject.of("name", "\"Q\" <{{lang}}>", "logo", name).encode()));
     succeeded(node.put(PATH, JsonObject.of("color", COLOR, "headerImage", name).encode()));
     return name;
   }
@@ -109,7 +109,7 @@ class AppearanceTest {
         .doesNotContain("unsafe");
     assertThat(page.body())
         .contains(
-            "data-venue=\"&quot;Q&quot; &lt;&#64;lang&#64;&gt;\"",
+            "data-venue=\"&quot;Q&quot; &lt;{{lang}}&gt;\"",
             "data-header-image=\"/v1/pictures/" + picture);
   }
 

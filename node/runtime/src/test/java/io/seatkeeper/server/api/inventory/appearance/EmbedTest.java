@@ -39,7 +39,7 @@ class EmbedTest {
                     true)
                 .encode()));
     for (String event : List.of("gala", "gala.2099-03-06", "other", "draft")) {
-      put("/v1/events/" + event + "/show", "{'listed':true,'subtitle':'<i>@lang@'}");
+      put("/v1/events/" + event + "/show", "{'listed':true,'subtitle':'<i>{{lang}}'}");
     }
     put("/v1/events/gala.2099-03-07/show", "{'listed':false}");
     put(SITES, "{'sites':['Venue.example','https://www.venue.example/a','bühne.example']}");
@@ -120,6 +120,6 @@ class EmbedTest {
 
   @Test
   void shouldEscapeTheOrganisersTexts() {
-    assertThat(server.get("/e/gala/embed").body()).contains("&lt;i&gt;&#64;lang&#64;");
+    assertThat(server.get("/e/gala/embed").body()).contains("&lt;i&gt;{{lang}}");
   }
 }
