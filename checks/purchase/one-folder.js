@@ -9,6 +9,10 @@ const files = new Map(readdirSync(PAGE, { recursive: true }).map((file) => [base
 registerHooks({ resolve });
 
 function resolve(name, context, next) {
+  if (name === 'lit') {
+    // The pages have an import map for it; here it is among the packages of the checks.
+    return next(name, { ...context, parentURL: import.meta.url });
+  }
   const own = name.startsWith('/page/') || context.parentURL?.startsWith(PAGE.href);
   return own ? { url: files.get(basename(name)), format: 'module', shortCircuit: true } : next(name, context);
 }

@@ -1,6 +1,6 @@
 // @ts-check
 
-/** What phones have noted of an event's tickets, and what follows from it. The node's class CheckInTally reckons in the same way. */
+/** What phones have noted of an event's tickets, and what follows from it. The node's class CheckInTally passes the same test vectors, check-in.json. */
 
 export const IN = 0;
 export const OUT = 1;
@@ -59,6 +59,8 @@ export class DoorScans {
   constructor() {
     /** @type {Map<string, {entrance: string, count: number}>} */
     this.phones = new Map();
+    /** In the order in which they were received. @type {Entry[]} */
+    this.entries = [];
     /** By ticket, in the order in which they were heard. @type {Map<string, Entry[]>} */
     this.tickets = new Map();
     this.inside = 0;
@@ -70,14 +72,15 @@ export class DoorScans {
   follow(moved) {
     // The node takes the first of a name, too.
     this.moved = new Map(moved.map(([ticket, now]) => /** @type {[string, Ticket]} */ ([nameOf(ticket), now])).reverse());
-    for (const [name, now] of this.moved) {
-      const entries = this.tickets.get(name);
-      if (entries) {
-        this.tickets.delete(name);
-        this.tickets.set(nameOf(now), [...entries, ...this.tickets.get(nameOf(now)) ?? []]);
-      }
-    }
+    this.tickets = new Map();
+    this.entries.forEach((entry) => this.file(entry));
     this.inside = [...this.tickets.values()].filter((entries) => historyOf(entries).inside).length;
+  }
+
+  /** Adds an entry to those of the ticket that its owner has now. @param {Entry} entry */
+  file(entry) {
+    const name = nameOf(this.current(entry.scan));
+    this.tickets.set(name, [...this.tickets.get(name) ?? [], entry]);
   }
 
   /** The ticket that its owner has now. @param {Ticket} ticket */
@@ -102,10 +105,11 @@ export class DoorScans {
    * @param {Scan} scan
    */
   add(phone, entrance, scan) {
-    const name = nameOf(this.current(scan));
     const before = this.history(scan);
     this.phones.set(phone, { entrance, count: this.countOf(phone) + 1 });
-    this.tickets.set(name, [...this.tickets.get(name) ?? [], { phone, entrance, scan }]);
+    const entry = { phone, entrance, scan };
+    this.entries.push(entry);
+    this.file(entry);
     const after = this.history(scan);
     this.inside += Number(after.inside) - Number(before.inside);
     return after.twice.length > before.twice.length;
@@ -144,7 +148,7 @@ function standing(heard) {
     if (entry.scan.step !== UNDONE) {
       entries.push(entry);
     } else {
-      const undone = entries.findLastIndex(({ phone }) => phone === entry.phone);
+      const undone = entries.findLastIndex(({ phone, scan }) => phone === entry.phone && nameOf(scan) === nameOf(entry.scan));
       entries.splice(undone, undone < 0 ? 0 : 1);
     }
   }

@@ -69,9 +69,9 @@ export class OrderTaxes extends LitElement {
     const say = (/** @type {number} */ amount) => amountOf(amount, order.currency, order.currencyDigits);
     const charges = order.lines.flatMap(({ event, ticketType, quantity, price, fee }) => {
       const taxes = this.taxes.get(event) ?? first;
-      return [{ percent: rateOf(taxes, ticketType).percent, each: price, quantity }, { percent: feeRateOf(taxes).percent, each: fee, quantity }];
+      return [{ ...rateOf(taxes, ticketType), each: price, quantity }, { ...feeRateOf(taxes), each: fee, quantity }];
     });
-    const taxes = taxesIn([...charges, { percent: feeRateOf(first).percent, each: order.orderFee, quantity: 1 }], first.included).filter(({ tax }) => tax > 0);
+    const taxes = taxesIn([...charges, { ...feeRateOf(first), each: order.orderFee, quantity: 1 }], first.included).filter(({ tax }) => tax > 0);
     const onTop = isOnTop(first);
     const name = first.name ?? text('vat');
     const net = taxes.reduce((rest, { tax }) => rest - tax, order.total);

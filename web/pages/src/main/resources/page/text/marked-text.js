@@ -1,7 +1,10 @@
 // @ts-check
 import { html } from 'lit';
 
-/** The little Markdown that people type: headings, lists, bold, italics and links. Everything else stays text. */
+/**
+ * The little Markdown that people type: headings, lists, bold, italics and links. Everything else stays text.
+ * The node's class Markdown passes the same test vectors, markdown.json.
+ */
 
 const MARK = /\[([^\]\n]+)\]\(((?:https?:\/\/|mailto:)[^\s)]+)\)|(\*\*?)([^\s*](?:[^*\n]*[^\s*])?)\3|\b(https?:\/\/[^\s<>]*[^\s<>.,;:!?)"'’”]|www\.[^\s<>]*[^\s<>.,;:!?)"'’”])|[\p{L}\p{N}]\*(?!\*)/gu;
 const HEADING = /^#{1,3} +/;

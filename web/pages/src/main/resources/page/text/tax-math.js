@@ -1,7 +1,7 @@
 // @ts-check
 
 /**
- * What buyers pay, and what of it is net, reckoned as the node does.
+ * What buyers pay, and what of it is net, reckoned as the node does. Both pass the test vectors in tax.json.
  *
  * @typedef {{percent: string, reason?: string}} Rate
  * @typedef {{included: boolean, name?: string, tickets: Rate, fees?: Rate, ticketTypes?: (Rate & {ticketType: string})[]}} Taxes
@@ -57,17 +57,22 @@ export const feeRateOf = (taxes) => taxes.fees ?? taxes.tickets;
 export const isOnTop = (taxes) => taxes?.included === false;
 
 /**
- * The tax of some amounts by rate, the highest first. Where prices have their tax in them, it is reckoned once for each rate.
- * @param {{percent: string, each: number, quantity: number}[]} charges
+ * The tax of some amounts by rate, the highest first, as the receipt lists it. Where prices have their tax in them, it is
+ * reckoned once for each rate.
+ * @param {(Rate & {each: number, quantity: number})[]} charges
  * @param {boolean} included
  */
 export function taxesIn(charges, included) {
-  /** @type {Map<string, {net: number, gross: number}>} */
+  /** @type {Map<string, {percent: string, reason: string, net: number, gross: number}>} */
   const sums = new Map();
-  for (const { percent, each, quantity } of charges) {
-    const { net, gross } = sums.get(percent) ?? { net: 0, gross: 0 };
-    sums.set(percent, { net: net + netOf(each, percent) * quantity, gross: gross + each * quantity });
+  for (const { percent: typed, reason = '', each, quantity } of charges) {
+    // "7" and "7.0" are one rate.
+    const percent = String(Number(typed));
+    const key = `${percent} ${reason}`;
+    const { net, gross } = sums.get(key) ?? { net: 0, gross: 0 };
+    sums.set(key, { percent, reason, net: net + netOf(each, percent) * quantity, gross: gross + each * quantity });
   }
-  return [...sums].map(([percent, { net, gross }]) => ({ percent, tax: gross - (included ? netOf(gross, percent) : net) }))
-    .sort((one, other) => Number(other.percent) - Number(one.percent));
+  return [...sums.values()]
+    .sort((one, other) => Number(other.percent) - Number(one.percent) || (one.reason < other.reason ? -1 : 1))
+    .map(({ percent, net, gross }) => ({ percent, tax: gross - (included ? netOf(gross, percent) : net) }));
 }

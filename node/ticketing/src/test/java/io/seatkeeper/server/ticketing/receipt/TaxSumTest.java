@@ -2,14 +2,22 @@ package io.seatkeeper.server.ticketing.receipt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.avaje.jsonb.Jsonb;
+import io.seatkeeper.server.ticketing.SharedVectors;
+import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
 import io.seatkeeper.server.ticketing.receipt.TaxedPriceComponent.Kind;
 import io.seatkeeper.testsupport.TestSeed;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 /** Sums that add up to the cent. A failure names its seed; {@code -Dseatkeeper.seed} repeats it. */
 class TaxSumTest {
@@ -18,6 +26,13 @@ class TaxSumTest {
 
   private static TaxedPriceComponent charge(String percent, long each, int quantity) {
     return new TaxedPriceComponent(Kind.TICKET, null, TaxRate.of(percent, ""), each, quantity);
+  }
+
+  private static TaxedPriceComponent charge(TaxRates rates, JsonObject charge) {
+    String type = charge.getString("of");
+    TaxRate rate = type.equals("fee") ? rates.feeRate() : rates.ticketRate(type);
+    return new TaxedPriceComponent(
+        Kind.TICKET, null, rate, charge.getLong("each"), charge.getInteger("quantity"));
   }
 
   private List<TaxedPriceComponent> charges(SplittableRandom random) {
@@ -29,13 +44,22 @@ class TaxSumTest {
     return charges;
   }
 
-  @Test
-  void shouldReckonTheTaxOnceForEachRate() {
-    // A ticket alone has 0.065 of tax: three of them have 0.196, and not three times 0.07.
-    List<TaxSum> sums = TaxSum.sumByRate(List.of(charge("7", 100, 3)), true);
+  @TestFactory
+  Stream<DynamicTest> shouldComputeTaxAsPagesDo() throws IOException {
+    return SharedVectors.test(
+        "tax",
+        vector -> {
+          Taxes taxes =
+              Jsonb.instance().type(Taxes.class).fromJson(vector.getJsonObject("taxes").encode());
+          List<TaxedPriceComponent> charges =
+              SharedVectors.objects(vector.getJsonArray("charges")).stream()
+                  .map(charge -> charge(new TaxRates(taxes), charge))
+                  .toList();
 
-    assertThat(sums).containsExactly(new TaxSum(TaxRate.of("7", ""), 280, 300));
-    assertThat(sums.getFirst().tax()).isEqualTo(20);
+          assertThat(TaxSum.sumByRate(charges, taxes.included()))
+              .map(sum -> JsonObject.of("percent", sum.rate().percent(), "tax", sum.tax()))
+              .isEqualTo(SharedVectors.objects(vector.getJsonArray("sums")));
+        });
   }
 
   @RepeatedTest(200)

@@ -1,15 +1,25 @@
 package io.seatkeeper.server.ticketing.ticket;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.ticketing.SharedVectors;
 import io.seatkeeper.server.ticketing.ticket.CheckInTally.Entrance;
+import io.seatkeeper.server.ticketing.ticket.PhoneScans.Ticket;
 import io.seatkeeper.server.ticketing.ticket.Scan.Step;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -24,8 +34,54 @@ class CheckInTallyTest {
     return new PhoneScans("phone at " + entrance, entrance, List.of(scans));
   }
 
+  @TestFactory
+  Stream<DynamicTest> shouldMergeScansAsTheCheckInPageDoes() throws IOException {
+    return SharedVectors.test(
+        "check-in",
+        vector -> {
+          JsonObject phones = vector.getJsonObject("phones");
+          Map<Ticket, Ticket> moved = new HashMap<>();
+          for (Object pair : vector.getJsonArray("moved")) {
+            moved.put(ticket((JsonArray) pair, 0), ticket((JsonArray) pair, 1));
+          }
+
+          CheckInTally tally =
+              CheckInTally.of(
+                  phones.fieldNames().stream()
+                      .map(name -> phone(name, parseScans(phones.getJsonArray(name))))
+                      .toList(),
+                  moved);
+
+          assertThat(tally.inside()).isEqualTo(vector.getInteger("inside"));
+          assertThat(tally.entrances().stream().collect(toMap(Entrance::name, Entrance::in)))
+              .isEqualTo(vector.getJsonObject("entries").getMap());
+          assertThat(tally.duplicates())
+              .map(CheckInTallyTest::describe)
+              .isEqualTo(vector.getJsonArray("twice").getList());
+        });
+  }
+
+  private static Ticket ticket(JsonArray objects, int index) {
+    return new Ticket(objects.getInteger(index), 0, ORDER);
+  }
+
+  /** Each scan is a step, an object and a second, as in {@code IN 1 at 10}. */
+  private static Scan[] parseScans(JsonArray scans) {
+    return scans.stream()
+        .map(scan -> scan.toString().split(" ", -1))
+        .map(
+            words ->
+                scan(Integer.parseInt(words[1]), Long.parseLong(words[3]), Step.valueOf(words[0])))
+        .toArray(Scan[]::new);
+  }
+
+  private static String describe(CheckInTally.DuplicateEntry twice) {
+    return "%d: %s, %s"
+        .formatted(twice.ticket().object(), twice.first().entrance(), twice.second().entrance());
+  }
+
   @Test
-  void shouldCountWhoIsInside() {
+  void shouldTotalEachEntrance() {
     CheckInTally tally =
         CheckInTally.of(
             List.of(
@@ -33,62 +89,9 @@ class CheckInTallyTest {
                 phone("South", scan(1, 20, Step.OUT), scan(1, 30, Step.IN), scan(2, 40, Step.OUT))),
             Map.of());
 
-    assertThat(tally.inside()).isEqualTo(1);
-    assertThat(tally.duplicates()).isEmpty();
     assertThat(tally.entrances())
         .containsExactly(
             new Entrance("North", 1, 2, 0, 0, 11), new Entrance("South", 1, 1, 2, 0, 40));
-  }
-
-  @Test
-  void shouldTellWhoCameInTwice() {
-    CheckInTally tally =
-        CheckInTally.of(
-            List.of(phone("North", scan(1, 50, Step.IN)), phone("South", scan(1, 40, Step.IN))),
-            Map.of());
-
-    assertThat(tally.inside()).isEqualTo(1);
-    assertThat(tally.duplicates())
-        .singleElement()
-        .satisfies(
-            twice -> {
-              assertThat(twice.first().entrance()).isEqualTo("South");
-              assertThat(twice.second().entrance()).isEqualTo("North");
-            });
-  }
-
-  @Test
-  void shouldKnowWhoIsInsideAfterAMoveToAnotherSeat() {
-    PhoneScans.Ticket before = new PhoneScans.Ticket(1, 0, ORDER);
-    PhoneScans.Ticket now = new PhoneScans.Ticket(5, 0, ORDER);
-
-    CheckInTally tally =
-        CheckInTally.of(
-            List.of(phone("North", scan(1, 10, Step.IN)), phone("South", scan(5, 20, Step.IN))),
-            Map.of(before, now));
-
-    assertThat(tally.inside()).isEqualTo(1);
-    assertThat(tally.duplicates())
-        .extracting(CheckInTally.DuplicateEntry::ticket)
-        .containsExactly(now);
-  }
-
-  @Test
-  void shouldForgetWhatAPhoneHasUndone() {
-    CheckInTally tally =
-        CheckInTally.of(
-            List.of(
-                phone("North", scan(1, 10, Step.IN)),
-                phone(
-                    "South",
-                    scan(1, 20, Step.IN),
-                    scan(2, 21, Step.IN),
-                    scan(1, 22, Step.UNDONE),
-                    scan(3, 23, Step.UNDONE))),
-            Map.of());
-
-    assertThat(tally.inside()).isEqualTo(2);
-    assertThat(tally.duplicates()).isEmpty();
   }
 
   @Test
