@@ -34,8 +34,9 @@ class PriceVectorsTest {
   private static void check(JsonObject vector) {
     TestShop shop = TestShop.open(server, vector.getString("rule").replace(' ', '-'));
     succeeded(server.put(shop.path("/prices"), vector.getJsonObject("prices").encode()));
-    for (int seat = 1; seat <= vector.getInteger("sold", 0); seat++) {
-      shop.order("Stalls-B-" + seat);
+    JsonArray wanted = vector.getJsonArray("wanted");
+    for (int sold = 1; sold <= vector.getInteger("sold", 0); sold++) {
+      shop.order("Stalls-A-" + (wanted.size() + sold));
     }
     JsonObject request = new JsonObject();
     if (vector.containsKey("code")) {
@@ -48,7 +49,7 @@ class PriceVectorsTest {
             : server.send("POST", shop.path("/prices"), null, request.encode(), Map.of());
     JsonObject served = new JsonObject(succeeded(list).body());
 
-    Response order = order(shop, request, vector.getJsonArray("wanted"));
+    Response order = order(shop, request, wanted);
 
     assertThat(served).isEqualTo(served.copy().mergeIn(vector.getJsonObject("served", served)));
     if (vector.containsKey("rejected")) {
