@@ -20,8 +20,10 @@ import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.cache.BoundedCache;
+import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.cell.CellMoves;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +46,11 @@ final class ChangeMapper {
   private final EventAuditLog auditLog;
   private final Map<Integer, ChangeFeedEvent> events = new ConcurrentHashMap<>();
   private final Map<Integer, Venue> venues = BoundedCache.of(MAX_CACHED_VENUES);
-  private final Map<Integer, OrderStateHistory> histories = BoundedCache.of(MAX_CACHED_EVENTS);
+  
+  /** A miss rereads an event's whole audit log, so the newest entries must stay. */
+  private final Map<Integer, OrderStateHistory> histories =
+      Collections.synchronizedMap(BoundedMap.lru(MAX_CACHED_EVENTS));
+
 
   ChangeMapper(EventArchive archive, EventAuditLog auditLog, CellMoves moves) {
     this.moves = moves;
