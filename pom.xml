@@ -94,6 +94,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <tika.version>4.2.0</tika.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <sqlite.version>3.55.0.0</sqlite.version>
     <surefire.version>3.7.0</surefire.version>
@@ -405,6 +406,27 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.tika</groupId>
+        <artifactId>tika-core</artifactId>
+        <version>${tika.version}</version>
+        <!-- Only the parsers of documents need these. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.commonmark</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-secure-xml</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.tika</groupId>
+        <artifactId>tika-encoding-detector-mojibuster</artifactId>
+        <version>${tika.version}</version>
       </dependency>
       <dependency>
         <groupId>de.siegmar</groupId>

@@ -2,7 +2,7 @@ package io.seatkeeper.server.charts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.seatkeeper.server.cells.EncodingDetector;
+import io.seatkeeper.server.text.UnicodeText;
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.FilterReader;
@@ -20,8 +20,6 @@ import java.util.Arrays;
  * told apart (French in one reads as Czech in another), so they are rejected.
  */
 final class DrawingDecoder extends FilterReader {
-  private static final int MARK = 0xFEFF;
-
   private final Charset charset;
 
   private DrawingDecoder(Reader text, Charset charset) {
@@ -31,16 +29,13 @@ final class DrawingDecoder extends FilterReader {
 
   /** The text of a drawing, without a byte order mark. */
   static Reader of(InputStream drawing) throws IOException {
-    byte[] first = drawing.readNBytes(3);
-    Charset charset = EncodingDetector.detectUnicodeCharset(first);
-    int marked = new String(first, charset).indexOf(MARK) == 0 ? byteOrderMarkLength(charset) : 0;
+    byte[] first = drawing.readNBytes(UnicodeText.PREFIX_BYTES);
+    Charset charset = UnicodeText.charsetOf(first);
+    String mark = UnicodeText.BYTE_ORDER_MARK;
+    int marked = new String(first, charset).startsWith(mark) ? mark.getBytes(charset).length : 0;
     InputStream rest = new ByteArrayInputStream(Arrays.copyOfRange(first, marked, first.length));
     InputStream all = new SequenceInputStream(rest, drawing);
     return new DrawingDecoder(new InputStreamReader(all, charset.newDecoder()), charset);
-  }
-
-  private static int byteOrderMarkLength(Charset charset) {
-    return charset.equals(UTF_8) ? 3 : 2;
   }
 
   /**

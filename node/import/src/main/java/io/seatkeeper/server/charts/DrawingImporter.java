@@ -15,6 +15,7 @@ import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Failure;
 import io.seatkeeper.server.charts.ImportResult.Success;
 import io.seatkeeper.server.json.FieldLimits;
+import io.seatkeeper.server.json.JsonSyntaxHint;
 import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.sheets.BoundedStream;
 import java.io.ByteArrayInputStream;

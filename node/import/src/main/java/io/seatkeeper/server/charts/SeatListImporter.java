@@ -5,7 +5,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;
-import io.seatkeeper.server.cells.EncodingDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
@@ -21,6 +20,8 @@ import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.SheetFills;
 import io.seatkeeper.server.sheets.TableFile;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -39,7 +40,11 @@ public final class SeatListImporter {
   private SeatListImporter() {}
 
   public static boolean isEncoding(String name) {
-    return EncodingDetector.isSupported(name);
+    try {
+      return Charset.isSupported(name);
+    } catch (IllegalCharsetNameException _) {
+      return false;
+    }
   }
 
   public static ImportResult read(DrawingImporter.Source source, SeatListImportOptions options) {

@@ -1,27 +1,26 @@
 package io.seatkeeper.server.sheets;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import io.seatkeeper.server.cells.EncodingDetector;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
+import io.seatkeeper.server.text.UnicodeText;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import org.apache.tika.detect.CharsetSupersets;
 
 /** Reads a table from text: CSV as spreadsheets save it, or cells that were copied from one. */
 final class DelimitedTextReader {
@@ -48,28 +47,42 @@ final class DelimitedTextReader {
    */
   static TableFile read(byte[] bytes, String encoding, Function<String, RowInspector> inspectors)
       throws IOException {
-    Charset charset =
-        encoding.isEmpty() ? detectUnicode(bytes) : EncodingDetector.charsetForName(encoding);
-    if (charset == null && hasNulByte(bytes)) {
-      throw new TableFile.UnreadableException(
-          0, "This is neither a text file nor a workbook. Save the list as .xlsx or CSV.");
+    Map<Charset, String> guessed = Map.of();
+    Charset charset;
+    if (encoding.isEmpty()) {
+      charset = UnicodeText.charsetOf(bytes);
+      OptionalInt invalid = UnicodeText.findInvalidByte(bytes, charset);
+      if (invalid.isPresent()) {
+        guessed = guessEncodings(bytes, invalid.getAsInt());
+        charset = guessed.keySet().iterator().next();
+      }
+    } else {
+      // Windows has added characters to some encodings, and still calls them by their names.
+      charset = CharsetSupersets.decodeAs(Charset.forName(encoding));
     }
-    int stray = charset == null ? EncodingDetector.findMixedEncodingLine(bytes) : -1;
-    if (stray >= 0) {
-      throw new TableFile.UnreadableException(
-          stray,
-          "A letter in this line is in a different encoding from the rest of the list, which is in"
-              + " UTF-8. Type it again.");
-    }
-    Map<Charset, String> guessed =
-        charset == null ? EncodingDetector.findCandidates(bytes) : Map.of();
-    Charset best = charset == null ? guessed.keySet().iterator().next() : charset;
-    List<SheetRow> lines = lines(new String(bytes, best), inspectors.apply(""));
+    List<SheetRow> lines = lines(UnicodeText.decode(bytes, charset), inspectors.apply(""));
     return new TableFile(List.of(new NamedSheet("", lines, new BitSet())), false, guessed);
   }
 
-  private static List<SheetRow> lines(String marked, RowInspector places) throws IOException {
-    String text = marked.startsWith("\uFEFF") ? marked.substring(1) : marked;
+  /** Returns the likely encodings of a file that is not valid Unicode at a byte. */
+  private static Map<Charset, String> guessEncodings(byte[] bytes, int invalidByte)
+      throws TableFile.UnreadableException {
+    if (hasNulByte(bytes)) {
+      throw new TableFile.UnreadableException(
+          0, "This is neither a text file nor a workbook. Save the list as .xlsx or CSV.");
+    }
+    Map<Charset, String> likely = EncodingRanking.findLikely(bytes);
+    if (likely.keySet().iterator().next().equals(UTF_8)) {
+      throw new TableFile.UnreadableException(
+          (int) new String(bytes, 0, invalidByte + 1, UTF_8).lines().count(),
+          "A letter in this line is in a different encoding from the rest of the list, which is in"
+              + " UTF-8. Type it again.");
+    }
+    likely.remove(UTF_8);
+    return likely;
+  }
+
+  private static List<SheetRow> lines(String text, RowInspector places) throws IOException {
     char separator = detectSeparator(text);
     boolean hasDirective = declaresSeparator(text);
     List<SheetRow> lines = new ArrayList<>();
@@ -174,26 +187,6 @@ final class DelimitedTextReader {
         .allowExtraCharsAfterClosingQuote(true)
         .maxBufferSize(MAX_RECORD_LENGTH)
         .ofCsvRecord(text);
-  }
-
-  /**
-   * Returns null if the bytes are not valid Unicode; other encodings do not identify themselves.
-   */
-  private static @Nullable Charset detectUnicode(byte[] bytes) {
-    Charset charset = EncodingDetector.detectUnicodeCharset(bytes);
-    return isValidInCharset(charset, bytes) ? charset : null;
-  }
-
-  /** Decodes in chunks: a long list's text would take twice its size in additional memory. */
-  private static boolean isValidInCharset(Charset charset, byte[] bytes) {
-    CharsetDecoder decoder = charset.newDecoder();
-    ByteBuffer left = ByteBuffer.wrap(bytes);
-    CharBuffer piece = CharBuffer.allocate(PIECE_CHARACTERS);
-    CoderResult result;
-    do {
-      result = decoder.decode(left, piece.clear(), true);
-    } while (result.isOverflow());
-    return !result.isError();
   }
 
   /** Excel reads and writes a first line that declares the separator. */

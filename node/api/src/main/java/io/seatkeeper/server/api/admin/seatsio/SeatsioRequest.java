@@ -11,7 +11,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.exchange.RouteBuilder;
 import io.seatkeeper.server.json.InvalidJsonException;
-import io.seatkeeper.server.json.JsonEncoding;
+import io.seatkeeper.server.json.JsonBody;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import io.seatkeeper.server.route.Content;
@@ -19,12 +19,12 @@ import io.seatkeeper.server.route.RequestBody;
 import io.seatkeeper.server.route.RouteAccess;
 import io.seatkeeper.server.route.RouteScope;
 import io.seatkeeper.server.seatsio.SeatsioWire;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;
@@ -77,12 +77,12 @@ record SeatsioRequest(JsonObject json) {
       Object value =
           exchange.body().isEmpty()
               ? null
-              : Buffer.buffer(JsonEncoding.toUtf8(body.readAllBytes())).toJsonValue();
+              : Json.decodeValue(JsonBody.decode(body.readAllBytes()));
       if (!UTF_8.newEncoder().canEncode(Json.encode(value))) {
         throw rejection("A string in the body contains an unpaired surrogate. Send valid Unicode.");
       }
       return value == null ? new JsonObject() : value;
-    } catch (DecodeException | InvalidJsonException _) {
+    } catch (CharConversionException | DecodeException | InvalidJsonException _) {
       throw rejection("The body is not valid JSON.");
     }
   }

@@ -1,4 +1,4 @@
-package io.seatkeeper.server.charts;
+package io.seatkeeper.server.json;
 
 import java.util.List;
 import java.util.Map;
@@ -7,7 +7,7 @@ import java.util.Map;
  * Explains a JSON syntax error in plain words, because the library's messages are written for
  * programmers.
  */
-final class JsonSyntaxHint {
+public final class JsonSyntaxHint {
   /** Hints by a fragment of the library's message; the first match wins. */
   private static final List<Map.Entry<String, String>> HINTS =
       List.of(
@@ -31,7 +31,7 @@ final class JsonSyntaxHint {
   private JsonSyntaxHint() {}
 
   /** A sentence without its full stop. */
-  static String explain(String ofLibrary) {
+  public static String explain(String ofLibrary) {
     return HINTS.stream()
         .filter(hint -> ofLibrary.contains(hint.getKey()))
         .map(Map.Entry::getValue)
