@@ -92,10 +92,11 @@ export class OfficeListFile extends OfficePart {
     return this.check();
   }
 
-  /** Only the choice of a sheet does not depend on the columns. @param {ListSample} list @param {{column: number, word: string}} changed */
+  /** Only the sheet and the encoding do not depend on the columns. @param {ListSample} list @param {{column: number, word: string}} changed */
   changeColumn(list, { column, word }) {
-    this.questions = this.questions.filter(({ option }) => option === 'sheet');
-    this.answers = { ...(this.answers.sheet && { sheet: this.answers.sheet }) };
+    this.questions = this.questions.filter(({ option }) => option === 'sheet' || option === 'encoding');
+    const { sheet, encoding } = this.answers;
+    this.answers = { ...(sheet && { sheet }), ...(encoding && { encoding }) };
     return this.tryColumns(withMeanings(list, Object.assign([...list.columns], { [column]: word })));
   }
 
@@ -195,7 +196,7 @@ export class OfficeListFile extends OfficePart {
     return html`<div class="fields"><label>${text(`ask.${code}`)} ${isKeyword ? html`<small lang="en">${choices[0].example}</small>` : nothing}
       <select id=${option} @change=${(/** @type {any} */ { target }) => this.answer(option, target.value)}>
         <option value="" disabled .selected=${!this.answers[option]}></option>
-        ${choices.map(({ value }) => html`<option value=${value} .selected=${value === this.answers[option]}>${isKeyword ? text(`choice.${value}`) : value}</option>`)}</select></label></div>`;
+        ${choices.map(({ value, example }) => html`<option value=${value} .selected=${value === this.answers[option]}>${isKeyword ? text(`choice.${value}`) : code === 'ENCODING' ? example : value}</option>`)}</select></label></div>`;
   }
 }
 

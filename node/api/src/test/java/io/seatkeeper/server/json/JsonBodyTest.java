@@ -136,7 +136,27 @@ class JsonBodyTest {
           catchThrowableOfType(InvalidJsonException.class, () -> HOLD.read(json));
 
       assertThat(exception.kind()).isEqualTo(Kind.JSON_NOT_UTF8);
+      assertThat(exception.pointer()).isEqualTo("/holdToken");
     }
+  }
+
+  @Test
+  void shouldExplainASyntaxErrorInPlainWords() {
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> read("{\n\"holdToken\":\"t\",}"));
+
+    assertThat(exception).hasMessageContainingAll("line 2", "There is an extra comma");
+  }
+
+  @Test
+  void shouldRejectAnEndlessNumberAsOutOfRange() {
+    String json = "{\"bestAvailable\":{\"count\":" + "9".repeat(100_000) + "}}";
+
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> read(json));
+
+    assertThat(exception.kind()).isEqualTo(Kind.OUT_OF_RANGE);
+    assertThat(exception.pointer()).isEqualTo("/bestAvailable/count");
   }
 
   @Test

@@ -22,7 +22,6 @@ import io.seatkeeper.server.sheets.TableFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -224,29 +223,14 @@ public final class SeatListImporter {
       TableFile file, SeatListImportOptions options, ImportErrors errors) {
     List<SheetRow> lines = file.sheets().getFirst().lines();
     String note = file.encodingNote();
-    if (file.guessed().size() > 1) {
-      String message =
-          "The list is not in UTF-8, and its letters with accents can be read in several ways."
-              + " Specify its encoding, or save it as \"CSV UTF-8\".";
-      List<SeatListImportQuestion.Choice> choices = new ArrayList<>();
-      file.guessed()
-          .forEach(
-              (charset, example) ->
-                  choices.add(new SeatListImportQuestion.Choice(charset.name(), example)));
-      SeatListImportQuestion question =
-          new SeatListImportQuestion(
-              SeatListImportQuestion.Code.ENCODING,
-              "encoding",
-              choices.getFirst().value(),
-              List.of(),
-              choices,
-              SeatListSampler.sample(lines, 0, SeatListColumnMapping.fromOption(List.of())));
+    SeatListImportQuestion question = EncodingQuestion.about(file);
+    if (question != null) {
       if (options.asks()) {
-        errors.add("", "", ImportError.Code.UNCLEAR, message);
+        errors.add("", "", ImportError.Code.UNCLEAR, EncodingQuestion.MESSAGE);
         errors.setQuestion(question);
         return lines;
       }
-      errors.addOpenQuestion(question, message);
+      errors.addOpenQuestion(question, EncodingQuestion.MESSAGE);
     }
     if (note != null) {
       errors.addNote(note);

@@ -57,11 +57,19 @@ final class DelimitedTextReader {
         charset = guessed.keySet().iterator().next();
       }
     } else {
-      // Windows has added characters to some encodings, and still calls them by their names.
-      charset = CharsetSupersets.decodeAs(Charset.forName(encoding));
+      charset = charsetNamed(encoding);
     }
     List<SheetRow> lines = lines(UnicodeText.decode(bytes, charset), inspectors.apply(""));
     return new TableFile(List.of(new NamedSheet("", lines, new BitSet())), false, guessed);
+  }
+
+  /** Windows has added characters to some encodings, and still calls them by their old names. */
+  private static Charset charsetNamed(String name) {
+    Charset named = Charset.forName(name);
+    // Java takes cp949 to be IBM's Korean code page, but people mean the one of Windows.
+    return named.name().equals("x-IBM949")
+        ? Charset.forName("x-windows-949")
+        : CharsetSupersets.decodeAs(named);
   }
 
   /** Returns the likely encodings of a file that is not valid Unicode at a byte. */

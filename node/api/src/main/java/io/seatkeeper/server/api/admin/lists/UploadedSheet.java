@@ -4,6 +4,7 @@ import io.seatkeeper.server.api.inventory.export.SeatListQuery;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SheetRow;
 import io.seatkeeper.server.cells.WrongFileDetector;
+import io.seatkeeper.server.charts.EncodingQuestion;
 import io.seatkeeper.server.charts.ImportError;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.problem.Problem;
@@ -30,6 +31,12 @@ public final class UploadedSheet {
    */
   public static List<SheetRow> read(Exchange exchange, ListForm form, ListImportReport report) {
     TableFile file = readFile(exchange);
+    boolean asks = SeatListQuery.parseAsking(exchange).asks();
+    SeatListImportQuestion question = EncodingQuestion.about(file);
+    if (asks && question != null) {
+      throw ListImportReport.rejection(
+          "", ImportError.Code.UNCLEAR, EncodingQuestion.MESSAGE, question);
+    }
     String note = file.encodingNote();
     if (note != null) {
       report.addNote(note);
@@ -37,7 +44,7 @@ public final class UploadedSheet {
     NamedSheet sheet = selectSheet(file, SeatListQuery.queryOrEmpty(exchange, SHEET), form, report);
     int header = ListHeadings.findNamed(sheet.lines(), form);
     NamedSheet read =
-        header >= 0 && SeatListQuery.parseAsking(exchange).asks()
+        header >= 0 && asks
             ? sheet.withHiddenRowsInColumn(
                 row -> row.cells().equals(sheet.lines().get(header).cells()))
             : sheet;

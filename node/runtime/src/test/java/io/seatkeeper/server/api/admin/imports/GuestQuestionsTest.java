@@ -12,6 +12,7 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -43,6 +44,19 @@ class GuestQuestionsTest {
 
   private List<String> booked() {
     return Audience.attendees(shop).stream().map(row -> String.join(" ", row)).toList();
+  }
+
+  @Test
+  void shouldAskForTheEncodingOfNamesThatCanBeReadInSeveralWays() {
+    byte[] list = "Name,Seat\nMădălina,A1\n".getBytes(Charset.forName("windows-1250"));
+
+    JsonObject question = asked(BroughtLists.send(shop, "POST", "/guest-imports", list));
+    assertThat(question.getString("code")).isEqualTo("ENCODING");
+    assertThat(question.getJsonArray("choices").encode()).contains("Mădălina", "Mãdãlina");
+    assertThat(booked()).isEmpty();
+
+    succeeded(BroughtLists.send(shop, "POST", "/guest-imports?encoding=windows-1250", list));
+    assertThat(booked()).singleElement().asString().contains("Mădălina");
   }
 
   @ParameterizedTest
