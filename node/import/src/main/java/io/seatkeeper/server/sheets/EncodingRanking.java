@@ -23,9 +23,10 @@ import org.apache.tika.ml.chardetect.NaiveBayesBigramEncodingDetector;
 
 /** Has Apache Tika score the encodings of a list that is not valid Unicode. */
 final class EncodingRanking {
-  private static final Charset WESTERN = Charset.forName("windows-1252");
-
-  /** The encodings in which Excel saves CSV in Europe, Japan, China and Korea. */
+  /**
+   * The encodings in which Excel saves CSV in Europe, Japan, China and Korea. Tika's ready-made
+   * detector also chooses among many that no spreadsheet writes, and so misreads far more lists.
+   */
   private static final List<Charset> SUPPORTED =
       Stream.of(
               "UTF-8",
@@ -45,10 +46,11 @@ final class EncodingRanking {
           .toList();
 
   /**
-   * Tika's scores are log-likelihoods that take all encodings to be equally common. Most lists are
-   * western, and without this prior a few Italian names score higher as Czech.
+   * Tika's scores are log-likelihoods that take all encodings to be equally common, so the two most
+   * common get a prior. Without it, a few Italian names score higher as Czech.
    */
-  private static final double WESTERN_PRIOR = 20;
+  private static final Map<Charset, Integer> PRIORS =
+      Map.of(Charset.forName("windows-1252"), 20, UTF_8, 14);
 
   /** The user chooses among the encodings that score within this distance of the best. */
   private static final double DOUBT_MARGIN = 15;
@@ -75,7 +77,7 @@ final class EncodingRanking {
       Charset charset = CharsetSupersets.decodeAs(classes[index]);
       if (SUPPORTED.contains(charset)
           && (charset.equals(UTF_8) || UnicodeText.findInvalidByte(bytes, charset).isEmpty())) {
-        scored.put(charset, scores[index] + (charset.equals(WESTERN) ? WESTERN_PRIOR : 0));
+        scored.put(charset, scores[index] + PRIORS.getOrDefault(charset, 0));
       }
     }
     List<Map.Entry<Charset, Double>> ranking =
@@ -96,7 +98,8 @@ final class EncodingRanking {
 
   /**
    * Returns the distinct cells that are not plain ASCII, one on each line. Tika reads only 16 KiB,
-   * which in a whole list can be nothing but seat numbers and email addresses.
+   * which in a whole list can be nothing but seat numbers and email addresses. The spaces let
+   * it see where words begin and end.
    */
   private static byte[] sample(byte[] bytes) {
     return CELL.matcher(new String(bytes, ISO_8859_1))
@@ -105,14 +108,14 @@ final class EncodingRanking {
         .filter(cell -> cell.chars().anyMatch(unit -> unit > 0x7F))
         .distinct()
         .limit(SAMPLE_CELLS)
-        .collect(Collectors.joining("\n", "\n", "\n"))
+        .collect(Collectors.joining(" \n ", " ", " "))
         .getBytes(ISO_8859_1);
   }
 
   private static String examples(String cells) {
     return cells
-        .strip()
         .lines()
+        .map(String::strip)
         .limit(SHOWN_CELLS)
         .map(cell -> cell.substring(0, Math.min(cell.length(), SHOWN_CHARACTERS)))
         .collect(Collectors.joining(", "));
