@@ -1,5 +1,6 @@
 package io.seatkeeper.server.json;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -138,6 +139,17 @@ class JsonBodyTest {
       assertThat(exception.kind()).isEqualTo(Kind.JSON_NOT_UTF8);
       assertThat(exception.pointer()).isEqualTo("/holdToken");
     }
+  }
+
+  @Test
+  void shouldPointToTheObjectWhoseFieldNameIsNotUtf8() {
+    byte[] json = "{\"bestAvailable\":{\"count\":1,\"größe\":2}}".getBytes(ISO_8859_1);
+
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> HOLD.read(json));
+
+    assertThat(exception.kind()).isEqualTo(Kind.JSON_NOT_UTF8);
+    assertThat(exception.pointer()).isEqualTo("/bestAvailable");
   }
 
   @Test

@@ -71,12 +71,19 @@ final class JsonValidator {
   /** Returns the JSON pointer of the value in which the beginning of a document breaks off. */
   static String pointerAtEnd(String beginning) throws IOException {
     try (JsonParser parser = JSON.createParser(beginning)) {
+      boolean isAfterValue = false;
       try {
-        parser.nextToken();
-        parser.skipChildren();
+        while (parser.nextToken() != null) {
+          isAfterValue = false;
+          parser.finishToken();
+          JsonToken token = parser.currentToken();
+          isAfterValue = token.isScalarValue() || token.isStructEnd();
+        }
         return "";
       } catch (JsonProcessingException _) {
-        return pointer(parser.getParsingContext()).toString();
+        JsonStreamContext path = parser.getParsingContext();
+        boolean isInName = isAfterValue && path.inObject() && !parser.hasToken(JsonToken.FIELD_NAME);
+        return pointer(isInName ? path.getParent() : path).toString();
       }
     }
   }
