@@ -79,15 +79,16 @@ final class DelimitedTextReader {
       throw new TableFile.UnreadableException(
           0, "This is neither a text file nor a workbook. Save the list as .xlsx or CSV.");
     }
-    Map<Charset, String> likely = EncodingRanking.findLikely(bytes);
-    if (likely.keySet().iterator().next().equals(UTF_8)) {
+    String text = new String(bytes, UTF_8);
+    long nonAscii = text.chars().filter(letter -> letter > 0x7F).count();
+    long invalid = text.chars().filter(letter -> letter == '\uFFFD').count();
+    if (2 * invalid < nonAscii) {
       throw new TableFile.UnreadableException(
           (int) new String(bytes, 0, invalidByte + 1, UTF_8).lines().count(),
           "A letter in this line is in a different encoding from the rest of the list, which is in"
               + " UTF-8. Type it again.");
     }
-    likely.remove(UTF_8);
-    return likely;
+    return EncodingRanking.findLikely(bytes);
   }
 
   private static List<SheetRow> lines(String text, RowInspector places) throws IOException {

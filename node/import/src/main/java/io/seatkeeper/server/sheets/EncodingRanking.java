@@ -1,7 +1,6 @@
 package io.seatkeeper.server.sheets;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.text.UnicodeText;
 import java.io.IOException;
@@ -23,13 +22,14 @@ import org.apache.tika.ml.chardetect.NaiveBayesBigramEncodingDetector;
 
 /** Has Apache Tika score the encodings of a list that is not valid Unicode. */
 final class EncodingRanking {
+  private static final Charset WESTERN = Charset.forName("windows-1252");
+
   /**
    * The encodings in which Excel saves CSV in Europe, Japan, China and Korea. Tika's ready-made
    * detector also chooses among many that no spreadsheet writes, and so misreads far more lists.
    */
   private static final List<Charset> SUPPORTED =
       Stream.of(
-              "UTF-8",
               "windows-1252",
               "windows-1250",
               "windows-1251",
@@ -46,11 +46,10 @@ final class EncodingRanking {
           .toList();
 
   /**
-   * Tika's scores are log-likelihoods that take all encodings to be equally common, so the two most
-   * common get a prior. Without it, a few Italian names score higher as Czech.
+   * Tika's scores are log-likelihoods that take all encodings to be equally common. Most lists are
+   * western, and without this prior a few Italian names score higher as Czech.
    */
-  private static final Map<Charset, Integer> PRIORS =
-      Map.of(Charset.forName("windows-1252"), 20, UTF_8, 14);
+  private static final double WESTERN_PRIOR = 20;
 
   /** The user chooses among the encodings that score within this distance of the best. */
   private static final double DOUBT_MARGIN = 15;
@@ -66,7 +65,7 @@ final class EncodingRanking {
 
   /**
    * Returns the likely encodings, best first, each with some cells as they read in it. Of those in
-   * which the cells read alike, only the first is returned. UTF-8 means that most letters are in it.
+   * which the cells read alike, only the first is returned.
    */
   static Map<Charset, String> findLikely(byte[] bytes) {
     byte[] sample = sample(bytes);
@@ -75,9 +74,8 @@ final class EncodingRanking {
     Map<Charset, Double> scored = new LinkedHashMap<>();
     for (int index = 0; index < classes.length; index++) {
       Charset charset = CharsetSupersets.decodeAs(classes[index]);
-      if (SUPPORTED.contains(charset)
-          && (charset.equals(UTF_8) || UnicodeText.findInvalidByte(bytes, charset).isEmpty())) {
-        scored.put(charset, scores[index] + PRIORS.getOrDefault(charset, 0));
+      if (SUPPORTED.contains(charset) && UnicodeText.findInvalidByte(bytes, charset).isEmpty()) {
+        scored.put(charset, scores[index] + (charset.equals(WESTERN) ? WESTERN_PRIOR : 0));
       }
     }
     List<Map.Entry<Charset, Double>> ranking =
