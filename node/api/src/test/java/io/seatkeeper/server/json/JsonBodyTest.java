@@ -1,5 +1,6 @@
 package io.seatkeeper.server.json;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -136,7 +137,38 @@ class JsonBodyTest {
           catchThrowableOfType(InvalidJsonException.class, () -> HOLD.read(json));
 
       assertThat(exception.kind()).isEqualTo(Kind.JSON_NOT_UTF8);
+      assertThat(exception.pointer()).isEqualTo("/holdToken");
     }
+  }
+
+  @Test
+  void shouldPointToTheObjectWhoseFieldNameIsNotUtf8() {
+    byte[] json = "{\"bestAvailable\":{\"count\":1,\"größe\":2}}".getBytes(ISO_8859_1);
+
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> HOLD.read(json));
+
+    assertThat(exception.kind()).isEqualTo(Kind.JSON_NOT_UTF8);
+    assertThat(exception.pointer()).isEqualTo("/bestAvailable");
+  }
+
+  @Test
+  void shouldExplainASyntaxErrorInPlainWords() {
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> read("{\n\"holdToken\":\"t\",}"));
+
+    assertThat(exception).hasMessageContainingAll("line 2", "There is an extra comma");
+  }
+
+  @Test
+  void shouldRejectAnEndlessNumberAsOutOfRange() {
+    String json = "{\"bestAvailable\":{\"count\":" + "9".repeat(100_000) + "}}";
+
+    InvalidJsonException exception =
+        catchThrowableOfType(InvalidJsonException.class, () -> read(json));
+
+    assertThat(exception.kind()).isEqualTo(Kind.OUT_OF_RANGE);
+    assertThat(exception.pointer()).isEqualTo("/bestAvailable/count");
   }
 
   @Test

@@ -5,7 +5,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;
-import io.seatkeeper.server.cells.EncodingDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
 import io.seatkeeper.server.cells.SheetRow;
@@ -21,7 +20,8 @@ import io.seatkeeper.server.sheets.RowCollector;
 import io.seatkeeper.server.sheets.SheetFills;
 import io.seatkeeper.server.sheets.TableFile;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +39,11 @@ public final class SeatListImporter {
   private SeatListImporter() {}
 
   public static boolean isEncoding(String name) {
-    return EncodingDetector.isSupported(name);
+    try {
+      return Charset.isSupported(name);
+    } catch (IllegalCharsetNameException _) {
+      return false;
+    }
   }
 
   public static ImportResult read(DrawingImporter.Source source, SeatListImportOptions options) {
@@ -219,29 +223,14 @@ public final class SeatListImporter {
       TableFile file, SeatListImportOptions options, ImportErrors errors) {
     List<SheetRow> lines = file.sheets().getFirst().lines();
     String note = file.encodingNote();
-    if (file.guessed().size() > 1) {
-      String message =
-          "The list is not in UTF-8, and its letters with accents can be read in several ways."
-              + " Specify its encoding, or save it as \"CSV UTF-8\".";
-      List<SeatListImportQuestion.Choice> choices = new ArrayList<>();
-      file.guessed()
-          .forEach(
-              (charset, example) ->
-                  choices.add(new SeatListImportQuestion.Choice(charset.name(), example)));
-      SeatListImportQuestion question =
-          new SeatListImportQuestion(
-              SeatListImportQuestion.Code.ENCODING,
-              "encoding",
-              choices.getFirst().value(),
-              List.of(),
-              choices,
-              SeatListSampler.sample(lines, 0, SeatListColumnMapping.fromOption(List.of())));
+    SeatListImportQuestion question = EncodingQuestion.about(file);
+    if (question != null) {
       if (options.asks()) {
-        errors.add("", "", ImportError.Code.UNCLEAR, message);
+        errors.add("", "", ImportError.Code.UNCLEAR, EncodingQuestion.MESSAGE);
         errors.setQuestion(question);
         return lines;
       }
-      errors.addOpenQuestion(question, message);
+      errors.addOpenQuestion(question, EncodingQuestion.MESSAGE);
     }
     if (note != null) {
       errors.addNote(note);
