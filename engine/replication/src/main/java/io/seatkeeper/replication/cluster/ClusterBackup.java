@@ -62,7 +62,7 @@ public final class ClusterBackup {
 
   private ClusterBackup() {}
 
-  /** Copies a cluster, which does not rebalance meanwhile. */
+  /** Backs up a cluster, and pauses its rebalancing for that time. */
   static BackupManifest take(
       ClusterSetup cluster, FullBackupWriter target, UnaryOperator<String> signer)
       throws IOException {
@@ -79,7 +79,10 @@ public final class ClusterBackup {
     }
   }
 
-  /** A node that misses this may move a group, which the backup detects. */
+  /**
+   * Asks the nodes to pause or resume rebalancing. Failures are ignored: if a node misses the call
+   * and moves a group, {@link #requireNoMoves} rejects the backup.
+   */
   private static void announceRunning(PeerChannels peers, List<PeerStatus> nodes, boolean running) {
     byte[] request = new PeerWriter().bool(running).toBytes();
     nodes.stream()
@@ -102,13 +105,13 @@ public final class ClusterBackup {
 
   /** Nodes report the time of the last backup; one that misses this call reports an older time. */
   private static void notifyFinished(PeerChannels peers, List<PeerStatus> nodes) {
-    List<CompletableFuture<byte[]>> told =
+    List<CompletableFuture<byte[]>> calls =
         nodes.stream()
             .map(
                 node ->
                     peers.call(node.address(), PeerMethod.BACKED_UP, new byte[0], NOTICE_MILLIS))
             .toList();
-    told.forEach(
+    calls.forEach(
         call ->
             call.exceptionally(
                     failure -> {
@@ -140,7 +143,7 @@ public final class ClusterBackup {
     requireNoMoves(before, before);
     createTarget(target.root());
     PeerStatus first = nodes.getFirst();
-    // A node that has just joined may not have begun the log of personal data.
+    // All nodes' logs count, because one that has just joined may lack the personal data log.
     List<String> logs =
         nodes.stream()
             .flatMap(node -> node.groups().stream())
@@ -167,7 +170,10 @@ public final class ClusterBackup {
     }
   }
 
-  /** A move that was begun and given up meanwhile counts too: a shard may show it frozen. */
+  /**
+   * Rejects the backup if a group is moving, or if its epoch has changed. That includes a move that
+   * was started and then cancelled, because a snapshot taken in between shows the group as frozen.
+   */
   private static void requireNoMoves(
       List<ShardPlacementView> before, List<ShardPlacementView> after) {
     Map<String, Long> epochs = new TreeMap<>();
@@ -220,7 +226,8 @@ public final class ClusterBackup {
       Path from = DataDirectory.groupFolder(data, log.getKey());
       Path snapshot = from.resolve("snapshots").resolve(log.getValue().fileName());
       target.write(snapshotFile(target.root(), log.getKey()), out -> Files.copy(snapshot, out));
-      // They are longer than the snapshot knows by now; a restore cuts that off.
+      // The node keeps appending to its audit logs, so the copies may have records from after the
+      // snapshot. A restore truncates them to the lengths that the snapshot has recorded.
       copyTree(from.resolve(AUDIT), auditFolder(target.root(), log.getKey()), target);
     }
     return wanted.write(target, keys::signManifest);
@@ -297,7 +304,7 @@ public final class ClusterBackup {
     return restore(backup, dataDirectory, _ -> {});
   }
 
-  /** The same with a last step, without which the directory stays uninitialised. */
+  /** Restores a backup, then runs {@code finish}; if that fails, the directory stays unusable. */
   public static NodeIdentity restore(
       Path backup, Path dataDirectory, DataDirectory.Populator finish) throws IOException {
     BackupManifest manifest = BackupManifest.readAndVerify(backup);
@@ -334,7 +341,9 @@ public final class ClusterBackup {
     if (backedUp == null) {
       throw new StorageException("the backup has no snapshot of " + directory.group());
     }
-    // The new log's terms begin anew, below none of its own.
+    // The restored cluster starts a new Raft log, whose terms count from the start again. Raft
+    // requires that terms never decrease along a log, so the snapshot gets term 0: with its old
+    // term, it would appear newer than the entries that follow it. Its index stays.
     SnapshotId snapshot = new SnapshotId(0, backedUp.index());
     try (SnapshotFile.Reader reader = new SnapshotFile.Reader(from.resolve(SNAPSHOT))) {
       byte[] head = reader.nextFrame();

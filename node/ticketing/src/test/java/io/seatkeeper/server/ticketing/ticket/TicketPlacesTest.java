@@ -23,7 +23,8 @@ class TicketPlacesTest {
 
   private static TicketPlaces after(
       List<OrderLine> first, List<OrderLine> now, Exchange... exchanges) {
-    return TicketPlaces.of(first, List.of(exchanges), now, AREAS);
+    return TicketPlaces.of(
+        first, List.of(exchanges), now, AREAS, TicketHistory.NONE, exchanges.length);
   }
 
   private static TicketPlace place(int object, int ordinal, String type) {

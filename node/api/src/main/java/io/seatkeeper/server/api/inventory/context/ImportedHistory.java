@@ -6,7 +6,6 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.workspace.WorkspaceView;
 import io.seatkeeper.replication.AuditReader.About;
 import io.seatkeeper.replication.AuditReader.AuditPage;
 import io.seatkeeper.replication.AuditReader.AuditQuery;
@@ -29,6 +28,7 @@ import io.seatkeeper.server.network.Gzip;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The part of an event's audit log that was written in other cells. It is stored in archived
@@ -47,7 +47,7 @@ public record ImportedHistory(Shard catalogue) {
           Archiving.IMMEDIATELY,
           QuotaClass.NORMAL);
 
-  /** Part of the stored format. */
+  /** Part of the stored format: another value would make existing chunks unreadable. */
   private static final int VERSIONS_PER_CHUNK = 4096;
 
   public static int chunkOf(long version) {
@@ -91,48 +91,68 @@ public record ImportedHistory(Shard catalogue) {
         event.workspace(), nameOf(event.number(), chunk), Gzip.compress(content.toBytes()));
   }
 
-  /** Selects by version only: the records' indexes are those of other logs. */
+  /**
+   * Reads one page. It selects by event version only and ignores the query's log index, because the
+   * records' indexes are those of other cells' logs.
+   */
   AuditPage read(AuditQuery query) {
-    List<AuditRecord> found = new ArrayList<>();
-    String workspace =
-        catalogue.read(
-            view ->
-                view.workspaces().stream()
-                    .map(WorkspaceView::workspace)
-                    .filter(each -> hasChunk(view, each, query.event(), 0))
-                    .findFirst()
-                    .orElse(""));
-    int chunks =
-        workspace.isEmpty()
-            ? 0
-            : catalogue.read(
-                view ->
-                    (int)
-                        IntStream.iterate(
-                                0,
-                                chunk -> hasChunk(view, workspace, query.event(), chunk),
-                                chunk -> chunk + 1)
-                            .count());
-    int step = query.direction() == Direction.OLDEST_FIRST ? 1 : -1;
-    long from = step < 0 && query.from() == 0 ? Long.MAX_VALUE : query.from();
-    for (int chunk = chunkOf(Math.min(from, (long) chunks * VERSIONS_PER_CHUNK + step));
-        chunk >= 0 && chunk < chunks;
-        chunk += step) {
-      List<AuditRecord> records = readChunk(workspace, nameOf(query.event(), chunk));
-      for (AuditRecord record : step > 0 ? records : records.reversed()) {
-        if (Long.signum(record.change().eventVersion() - from) == step
-            && query.filter().matches(record.change())) {
-          if (found.size() == query.limit()) {
-            return new AuditPage(found, found.getLast().change().eventVersion());
-          }
-          found.add(record);
-        }
-      }
+    // One record beyond the limit shows that another page follows. Chunks are read only as needed.
+    List<AuditRecord> records =
+        inDirection(query, storedChunks(query.event()))
+            .filter(chunk -> chunk.mayContinue(query))
+            .flatMap(chunk -> inDirection(query, readChunk(chunk)))
+            .filter(record -> isAfterCursor(query, record.change().eventVersion()))
+            .filter(record -> query.filter().matches(record.change()))
+            .limit(query.limit() + 1L)
+            .toList();
+    if (records.size() <= query.limit()) {
+      return new AuditPage(records, 0);
     }
-    return new AuditPage(found, 0);
+    List<AuditRecord> page = records.subList(0, query.limit());
+    return new AuditPage(page, page.getLast().change().eventVersion());
   }
 
-  /** Reads no file. */
+  private static <T> Stream<T> inDirection(AuditQuery query, List<T> oldestFirst) {
+    return switch (query.direction()) {
+      case OLDEST_FIRST -> oldestFirst.stream();
+      case NEWEST_FIRST -> oldestFirst.reversed().stream();
+    };
+  }
+
+  /** Whether a version comes after those that the query's earlier pages have covered. */
+  private static boolean isAfterCursor(AuditQuery query, long version) {
+    return switch (query.direction()) {
+      case OLDEST_FIRST -> version > query.from();
+      case NEWEST_FIRST -> query.from() == 0 || version < query.from();
+    };
+  }
+
+  private record Chunk(String workspace, int event, int number) {
+    /** Whether any version in this chunk's range comes after the query's cursor. */
+    boolean mayContinue(AuditQuery query) {
+      long start = (long) number * VERSIONS_PER_CHUNK;
+      return isAfterCursor(query, start) || isAfterCursor(query, start + VERSIONS_PER_CHUNK);
+    }
+  }
+
+  /** An event's chunks, oldest first. Event numbers are unique, so at most one workspace has any. */
+  private List<Chunk> storedChunks(int event) {
+    return catalogue.read(
+        view ->
+            view.workspaces().stream()
+                .map(workspace -> storedChunks(view, workspace.workspace(), event))
+                .filter(chunks -> !chunks.isEmpty())
+                .findFirst()
+                .orElse(List.of()));
+  }
+
+  private static List<Chunk> storedChunks(ShardView view, String workspace, int event) {
+    return IntStream.iterate(0, number -> hasChunk(view, workspace, event, number), n -> n + 1)
+        .mapToObj(number -> new Chunk(workspace, event, number))
+        .toList();
+  }
+
+  /** Looks only at the indexes, so that no archive file is opened. */
   private static boolean hasChunk(ShardView view, String workspace, int event, int chunk) {
     String name = nameOf(event, chunk);
     return view.indexes().residentDocument(workspace, name) != null
@@ -140,8 +160,9 @@ public record ImportedHistory(Shard catalogue) {
             != null;
   }
 
-  private List<AuditRecord> readChunk(String workspace, String name) {
-    StoredDocument document = catalogue.read(view -> view.document(workspace, name));
+  private List<AuditRecord> readChunk(Chunk chunk) {
+    String name = nameOf(chunk.event(), chunk.number());
+    StoredDocument document = catalogue.read(view -> view.document(chunk.workspace(), name));
     if (document == null) {
       throw CellMoves.unsettled();
     }

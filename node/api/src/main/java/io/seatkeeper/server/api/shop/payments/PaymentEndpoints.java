@@ -24,6 +24,7 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.Shown;
 import io.seatkeeper.server.api.shop.orders.OrderEndpoints;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
+import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.api.shop.orders.PaymentQueueStatus;
 import io.seatkeeper.server.api.shop.tickets.ResalePolicy;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -94,6 +95,24 @@ public final class PaymentEndpoints {
       CompletableFuture<Standing> result,
       long timeoutMillis) {}
 
+  /** What a request to pay means for the order as it is now. */
+  private sealed interface PaymentRequest {}
+
+  /** The order is paid, has ended, or is free and booked. The response only reports its state. */
+  private record NothingToPay() implements PaymentRequest {}
+
+  /** The order is booked now, and paid by bank transfer or at the counter. */
+  private record PayLater(Way way) implements PaymentRequest {}
+
+  /** The buyer is back from a bank's or wallet's page, and the recorded attempt continues. */
+  private record ResumeAttempt() implements PaymentRequest {}
+
+  /** The order's total is paid online, or a free order is booked. */
+  private record PayOrder(@Nullable Card card) implements PaymentRequest {}
+
+  /** A correction has made a paid order dearer, and the difference is paid online. */
+  private record PayBalance(Card card) implements PaymentRequest {}
+
   public List<Route> routes() {
     return List.of(
         Route.post("/v1/events/{event}/orders/{order}/payment", ORDER, PUBLIC)
@@ -130,56 +149,84 @@ public final class PaymentEndpoints {
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderAccess.authorise(event, reference, exchange.credential(), body.key());
     CommandDispatcher.noteShard(exchange, event.shard());
-    OrderService.LoadedOrder found = orderService.find(event, reference);
-    Card card = body.card() == null ? null : new Card(body.card().number());
-    OrderState state = found.order().state();
-    boolean settled = state != OrderState.OPEN && state != OrderState.CONFIRMED;
+    LoadedOrder found = orderService.find(event, reference);
     RequestKey key = paymentKey(exchange, body);
-    // A retry of a request that has paid does not pay what a later correction costs.
-    boolean owes =
-        found.order().owed() > 0 && card != null && !OrderOperations.wasApplied(found, key);
-    if ((settled && !owes) || (state == OrderState.CONFIRMED && found.order().isFree())) {
-      return completedPayment(event, reference);
+    PaymentRequest request = classify(found, body, key);
+    if (!(request instanceof NothingToPay)) {
+      admitBuyer(exchange, found, body, key);
     }
-    if (!exchange.credential().secret() && !isPaidHere(event, found.order())) {
+    return switch (request) {
+      case NothingToPay _ -> completedPayment(found);
+      case PayLater(Way way) -> {
+        payLater.book(found, way, key);
+        yield completedPayment(found);
+      }
+      case ResumeAttempt _ -> startOrJoin(found, body, null, key, false);
+      case PayOrder(Card card) ->
+          startOrJoin(found, body, acceptedCard(exchange, found, card), key, false);
+      case PayBalance(Card card) ->
+          startOrJoin(found, body, acceptedCard(exchange, found, card), key, true);
+    };
+  }
+
+  private static PaymentRequest classify(LoadedOrder found, NewPayment body, RequestKey key) {
+    OrderView order = found.order();
+    if (order.state() == OrderState.CONFIRMED && order.isFree()) {
+      return new NothingToPay();
+    }
+    Card card = body.card() == null ? null : new Card(body.card().number());
+    // A retry of the request that paid the order must not pay for a later correction as well.
+    if (card != null && order.owed() > 0 && !OrderOperations.wasApplied(found, key)) {
+      return new PayBalance(card);
+    }
+    if (order.state() != OrderState.OPEN && order.state() != OrderState.CONFIRMED) {
+      return new NothingToPay();
+    }
+    if (body.way() != null) {
+      return new PayLater(Objects.requireNonNull(Way.fromApiName(body.way())));
+    }
+    boolean resumes = card == null && !order.annotations().attempt().isNone();
+    return resumes ? new ResumeAttempt() : new PayOrder(card);
+  }
+
+  /** Stores the buyer of an open order, and applies the checks that only public keys must pass. */
+  private void admitBuyer(Exchange exchange, LoadedOrder found, NewPayment body, RequestKey key)
+      throws InterruptedException {
+    boolean publicKey = !exchange.credential().secret();
+    if (publicKey && !isPaidHere(found.event(), found.order())) {
       PublicKeyRestrictions.requireTestMode(exchange.credential());
     }
-    if (body.buyer() != null && state == OrderState.OPEN) {
+    if (found.order().state() != OrderState.OPEN) {
+      return;
+    }
+    if (body.buyer() != null) {
       checkout.saveBuyer(exchange, key, found, body.buyer());
     }
-    if (!exchange.credential().secret() && state == OrderState.OPEN) {
+    if (publicKey) {
       checkout.admitToPayment(found);
     }
-    if (body.way() != null && !owes) {
-      payLater.book(found, Objects.requireNonNull(Way.fromApiName(body.way())), key);
-      return completedPayment(event, reference);
+  }
+
+  private PendingPayment startOrJoin(
+      LoadedOrder found,
+      NewPayment body,
+      @Nullable Card card,
+      RequestKey key,
+      boolean paysDifference) {
+    OrderName name = new OrderName(found.event().key(), found.order().reference());
+    if (found.order().state() == OrderState.CONFIRMED && payments.isQueued(name)) {
+      // The places are booked already, so the buyer need not wait for the queued capture.
+      return completedPayment(found);
     }
-    boolean resumes = card == null && !found.order().annotations().attempt().isNone();
-    if (!found.order().isFree() && !resumes) {
-      validateCard(event, card);
-      if (!exchange.credential().secret() && !methods.settingsOf(event).hasCard()) {
-        throw Problems.invalidValue(
-            "/card",
-            "This event does not accept cards. Read its payment-ways for the available"
-                + " methods.");
-      }
-    }
-    OrderName name = new OrderName(event.key(), reference);
-    if (state == OrderState.CONFIRMED && payments.isQueued(name)) {
-      return completedPayment(event, reference);
-    }
-    CompletableFuture<Standing> flight =
-        payments.pay(
-            name,
-            card,
-            offeredMethods(found, body),
-            Objects.requireNonNullElse(body.approval(), ""),
-            key);
-    return new PendingPayment(event.key(), reference, owes, flight, timeoutMillis(name));
+    String approval = Objects.requireNonNullElse(body.approval(), "");
+    CompletableFuture<Standing> result =
+        payments.pay(name, card, offeredMethods(found, body), approval, key);
+    return new PendingPayment(
+        found.event().key(), found.order().reference(), paysDifference, result, timeoutMillis(name));
   }
 
   /** A payment that has started continues, even if its method has been disabled since. */
-  private List<PaymentMethod> offeredMethods(OrderService.LoadedOrder found, NewPayment body) {
+  private List<PaymentMethod> offeredMethods(LoadedOrder found, NewPayment body) {
     OrderView order = found.order();
     List<String> names = body.card() == null ? null : body.card().methods();
     boolean starts =
@@ -203,10 +250,10 @@ public final class PaymentEndpoints {
     return position == null || position.waitMillis() < TIMEOUT_MILLIS ? TIMEOUT_MILLIS : 1;
   }
 
-  private static PendingPayment completedPayment(EventMetadata event, String reference) {
+  private static PendingPayment completedPayment(LoadedOrder found) {
     return new PendingPayment(
-        event.key(),
-        reference,
+        found.event().key(),
+        found.order().reference(),
         false,
         CompletableFuture.completedFuture(new Standing.Unknown()),
         TIMEOUT_MILLIS);
@@ -221,8 +268,12 @@ public final class PaymentEndpoints {
         && order.lines().stream().noneMatch(position -> position.ticketType().isEmpty());
   }
 
-  private void validateCard(EventMetadata event, @Nullable Card card) {
-    PaymentProvider provider = providers.of(event.mode());
+  /** Returns the card if it can pay for the order. A free order needs none, so any will do. */
+  private @Nullable Card acceptedCard(Exchange exchange, LoadedOrder found, @Nullable Card card) {
+    if (found.order().isFree()) {
+      return card;
+    }
+    PaymentProvider provider = providers.of(found.event().mode());
     if (provider == null) {
       throw Providers.noProviderProblem().toException();
     }
@@ -233,6 +284,12 @@ public final class PaymentEndpoints {
     if (fault != null) {
       throw Problems.invalidValue("/card/number", fault);
     }
+    if (!exchange.credential().secret() && !methods.settingsOf(found.event()).hasCard()) {
+      throw Problems.invalidValue(
+          "/card",
+          "This event does not accept cards. Read its payment-ways for the available methods.");
+    }
+    return card;
   }
 
   /** A timeout ends only the wait; the payment continues. */
@@ -280,7 +337,7 @@ public final class PaymentEndpoints {
 
   private ApiResponse paymentResponse(
       Exchange exchange, PendingPayment pending, @Nullable String approval) {
-    OrderService.LoadedOrder found =
+    LoadedOrder found =
         orderService.find(WorkspaceScope.of(exchange), pending.event, pending.reference);
     boolean open =
         found.order().state() == OrderState.OPEN
@@ -311,7 +368,7 @@ public final class PaymentEndpoints {
     EventMetadata event = orderService.findEvent(exchange, reference);
     orderAccess.authorise(event, reference, exchange.credential(), body.key());
     action.run(new OrderName(event.key(), reference));
-    OrderService.LoadedOrder found = orderService.find(event, reference);
+    LoadedOrder found = orderService.find(event, reference);
     return CommandDispatcher.withCausalToken(
         ApiResponse.json(200, found.toBody(exchange, exchange.credential().secret())),
         found.event().shard().status().token());
