@@ -4,7 +4,6 @@ package io.seatkeeper.replication;
  * The status of one log on this node, for operators.
  *
  * @param shard the log's name
- * @param role leader, follower, candidate or listener, in small letters
  * @param voter whether the node has a vote, by its own log
  * @param term the term the node is in
  * @param leader the leader's id as the node knows it; empty for none
@@ -17,7 +16,7 @@ package io.seatkeeper.replication;
  */
 public record ReplicaStatus(
     String shard,
-    String role,
+    ReplicaRole role,
     boolean voter,
     long term,
     String leader,

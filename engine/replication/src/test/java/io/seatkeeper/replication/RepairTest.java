@@ -95,7 +95,7 @@ final class RepairTest {
       assertThat(Nodes.orders(far)).containsKey("near");
       assertThat(voters(far)).hasSize(voters).doesNotContain(Cluster.id(far));
       assertThat(far.cluster().orElseThrow().hello().groups().getFirst().role())
-          .isEqualTo("listener");
+          .isEqualTo(ReplicaRole.LISTENER);
       assertThat(cluster.broken()).isEmpty();
     }
   }

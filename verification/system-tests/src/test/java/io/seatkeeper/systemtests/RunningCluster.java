@@ -323,7 +323,7 @@ final class RunningCluster implements AutoCloseable {
         if (log.group().equals(SHARD)) {
           logs.add(
               new Log(
-                  node.name(), log.role(), log.appliedIndex(), "%016x".formatted(log.stateHash())));
+                  node.name(), log.role().word(), log.appliedIndex(), "%016x".formatted(log.stateHash())));
         }
       }
     }

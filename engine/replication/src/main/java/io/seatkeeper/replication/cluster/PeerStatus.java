@@ -1,6 +1,7 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
@@ -10,6 +11,7 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -162,7 +164,6 @@ public record PeerStatus(
    * The status of one log on a node.
    *
    * @param group its name
-   * @param role leader, follower, candidate or listener, in lower case
    * @param appliedIndex the entry applied last
    * @param stateHash of the state after it: nodes at the same entry have the same
    * @param logMillis the log's elapsed time as the node has it
@@ -172,7 +173,7 @@ public record PeerStatus(
    */
   public record Log(
       String group,
-      String role,
+      ReplicaRole role,
       long term,
       long appliedIndex,
       long stateHash,
@@ -185,7 +186,7 @@ public record PeerStatus(
     }
 
     public boolean leads() {
-      return role.equals("leader");
+      return role == ReplicaRole.LEADER;
     }
 
     private Log withBehaviour(int version) {
@@ -250,7 +251,7 @@ public record PeerStatus(
   private static void write(PeerWriter writer, Log log) {
     writer
         .text(log.group())
-        .text(log.role())
+        .text(log.role().word())
         .number(log.term())
         .number(log.appliedIndex())
         .number(log.stateHash())
@@ -315,10 +316,18 @@ public record PeerStatus(
         reader.hasMore() ? Profile.read(reader) : null);
   }
 
+  private static ReplicaRole readRole(PeerReader reader) {
+    String word = reader.text();
+    return Stream.of(ReplicaRole.values())
+        .filter(role -> role.word().equals(word))
+        .findFirst()
+        .orElseThrow(() -> new PeerRefusedException("A node has reported an unknown role."));
+  }
+
   private static Log readLog(PeerReader reader) {
     return new Log(
         reader.text(),
-        reader.text(),
+        readRole(reader),
         reader.number(),
         reader.number(),
         reader.number(),

@@ -1,5 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.archive.ArchivePeers;
 import io.seatkeeper.replication.batch.CommandBatcher;
 import io.seatkeeper.replication.batch.CommandBatcher.AppendResult;
@@ -11,7 +12,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -257,11 +257,18 @@ public final class RaftGroupMember implements CommandBatcher.EntryLog {
   }
 
   /** A leader counts as one once it has applied all earlier entries, because peers rely on that. */
-  String role() throws IOException {
+  ReplicaRole role() throws IOException {
     DivisionInfo info = division().getInfo();
-    RaftPeerRole role =
-        info.isLeader() && !info.isLeaderReady() ? RaftPeerRole.CANDIDATE : info.getCurrentRole();
-    return (isNonVoter() ? RaftPeerRole.LISTENER : role).name().toLowerCase(Locale.ROOT);
+    if (isNonVoter()) {
+      return ReplicaRole.LISTENER;
+    }
+    return switch (info.getCurrentRole()) {
+      case LEADER -> info.isLeaderReady() ? ReplicaRole.LEADER : ReplicaRole.CANDIDATE;
+      case FOLLOWER -> ReplicaRole.FOLLOWER;
+      case CANDIDATE -> ReplicaRole.CANDIDATE;
+      case LISTENER -> ReplicaRole.LISTENER;
+      case UNRECOGNIZED -> throw new IllegalStateException("Ratis reports an unknown role");
+    };
   }
 
   /** Whether this node is a voter; during a membership change, in the new configuration. */

@@ -15,6 +15,7 @@ import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.Releases;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.batch.LeaderForwarder;
@@ -62,7 +63,7 @@ class PeerFormatTest {
         List.of(
             new PeerStatus.Log(
                 "s1",
-                "leader",
+                ReplicaRole.LEADER,
                 3,
                 900,
                 77,

@@ -18,6 +18,9 @@ public @interface ApiDoc {
   /** The format of a response's string, such as {@code date-time}; empty for none. */
   String format() default "";
 
+  /** Whether the schema omits an enum's values, so that generated clients accept future ones. */
+  boolean openEnum() default false;
+
   /** The name of a body's schema, where it is not the record's own. */
   String schemaName() default "";
 }

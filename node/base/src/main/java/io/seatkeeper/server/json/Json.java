@@ -15,12 +15,14 @@ public final class Json {
       Jsonb.builder()
           .failOnUnknown(true)
           .serializeEmpty(true)
+          .add((type, _) -> ApiNames.adapterFor(type))
           .bufferRecycling(BufferRecycleStrategy.HYBRID_POOL)
           .build();
 
   private static final Jsonb LENIENT =
       Jsonb.builder()
           .failOnUnknown(false)
+          .add((type, _) -> ApiNames.adapterFor(type))
           .bufferRecycling(BufferRecycleStrategy.HYBRID_POOL)
           .build();
 

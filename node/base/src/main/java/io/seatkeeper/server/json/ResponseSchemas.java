@@ -55,6 +55,8 @@ final class ResponseSchemas {
     }
     if (fieldLimits != null) {
       schema.put("enum", List.of(fieldLimits.allowed()));
+    } else if (component.getType().isEnum() && (apiDoc == null || !apiDoc.openEnum())) {
+      schema.put("enum", ApiNames.allOf(component.getType()));
     }
     return schema;
   }
@@ -83,7 +85,7 @@ final class ResponseSchemas {
   }
 
   private static String jsonTypeName(Class<?> type) {
-    if (type == String.class) {
+    if (type == String.class || type.isEnum()) {
       return "string";
     }
     if (type == boolean.class || type == Boolean.class) {

@@ -1,7 +1,7 @@
 package io.seatkeeper.server.certificate;
 
+import io.seatkeeper.server.json.ApiNames;
 import java.time.Duration;
-import java.util.Locale;
 import org.shredzone.acme4j.Problem;
 
 /** A failure to obtain a certificate, with its cause. */
@@ -34,7 +34,7 @@ public final class CertificateRequestException extends Exception {
     }
 
     public String apiName() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      return ApiNames.of(this);
     }
   }
 

@@ -156,7 +156,7 @@ final class ClusterStatusTableFormatter {
                 replicaRow(
                     here.group(),
                     node.name(),
-                    here.role(),
+                    here.role().word(),
                     here.term(),
                     here.appliedIndex(),
                     String.format(Locale.ROOT, "%016x", here.stateHash()),

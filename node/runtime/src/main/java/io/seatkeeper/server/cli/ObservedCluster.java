@@ -6,6 +6,7 @@ import io.avaje.json.JsonException;
 import io.avaje.jsonb.JsonType;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.QuorumStatus.Member;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.TopologyReader;
@@ -116,7 +117,7 @@ record ObservedCluster(List<PeerStatus> nodes, @Nullable Cluster overview) {
   boolean hasFollowers(String id, String shard) {
     return nodes.stream()
         .flatMap(node -> node.groups().stream())
-        .filter(log -> log.group().equals(shard) && log.role().equals("follower"))
+        .filter(log -> log.group().equals(shard) && log.role() == ReplicaRole.FOLLOWER)
         .anyMatch(log -> Objects.equals(log.leader(), id));
   }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.replication.CausalToken;
 import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardOverloadedException;
 import io.seatkeeper.replication.ShardUnavailableException;
@@ -42,7 +43,7 @@ public final class PeerFuzz {
     PeerStatus.Log log =
         new PeerStatus.Log(
             "s1",
-            "leader",
+            ReplicaRole.LEADER,
             3,
             900,
             77,

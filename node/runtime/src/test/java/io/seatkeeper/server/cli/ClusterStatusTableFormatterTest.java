@@ -3,6 +3,7 @@ package io.seatkeeper.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Cluster;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
@@ -23,7 +24,7 @@ class ClusterStatusTableFormatterTest {
   }
 
   private static PeerStatus node(
-      String name, String role, String leader, List<PeerStatus.Peer> peers) {
+      String name, ReplicaRole role, String leader, List<PeerStatus.Peer> peers) {
     PeerStatus.Log log = new PeerStatus.Log("main", role, 5, 88, 0xabcL, 0, leader, peers, 1);
     return hello(name, List.of(log));
   }
@@ -74,7 +75,7 @@ class ClusterStatusTableFormatterTest {
         new ClusterReplica(
             name,
             alive,
-            "leader",
+            ReplicaRole.LEADER,
             4,
             80,
             "00000000000000aa",
@@ -107,8 +108,8 @@ class ClusterStatusTableFormatterTest {
     ObservedCluster cluster =
         seen(
             knowing("n3", true, 900),
-            node("n1", "follower", "n3", THREE),
-            node("n2", "follower", "n3", THREE));
+            node("n1", ReplicaRole.FOLLOWER, "n3", THREE),
+            node("n2", ReplicaRole.FOLLOWER, "n3", THREE));
 
     assertThat(rows(ClusterStatusTableFormatter.formatShards(cluster), "n3"))
         .singleElement()
@@ -121,8 +122,8 @@ class ClusterStatusTableFormatterTest {
     ObservedCluster cluster =
         seen(
             knowing("n3", false, 42_000),
-            node("n1", "leader", "n1", THREE),
-            node("n2", "follower", "n1", THREE));
+            node("n1", ReplicaRole.LEADER, "n1", THREE),
+            node("n2", ReplicaRole.FOLLOWER, "n1", THREE));
 
     assertThat(rows(ClusterStatusTableFormatter.formatShards(cluster), "n3"))
         .singleElement()
@@ -140,10 +141,10 @@ class ClusterStatusTableFormatterTest {
     ObservedCluster cluster =
         seen(
             null,
-            node("n4", "listener", "n1", peers("n4")),
-            node("n1", "leader", "n1", members),
-            node("n2", "follower", "n1", members),
-            node("n3", "follower", "n1", members));
+            node("n4", ReplicaRole.LISTENER, "n1", peers("n4")),
+            node("n1", ReplicaRole.LEADER, "n1", members),
+            node("n2", ReplicaRole.FOLLOWER, "n1", members),
+            node("n3", ReplicaRole.FOLLOWER, "n1", members));
 
     List<String> lines = ClusterStatusTableFormatter.formatMembers(cluster);
 
@@ -156,7 +157,7 @@ class ClusterStatusTableFormatterTest {
   void shouldNotBlameAClusterOfTwo() {
     List<PeerStatus.Peer> two = peers("n1", "n2");
     ObservedCluster cluster =
-        seen(null, node("n1", "leader", "n1", two), node("n2", "follower", "n1", two));
+        seen(null, node("n1", ReplicaRole.LEADER, "n1", two), node("n2", ReplicaRole.FOLLOWER, "n1", two));
 
     assertThat(ClusterStatusTableFormatter.formatMembers(cluster))
         .endsWith("main: stops when a voter is lost. Three voters survive that.");
@@ -168,8 +169,8 @@ class ClusterStatusTableFormatterTest {
         seen(
             null,
             hello("n2", List.of()),
-            node("n1", "leader", "n1", THREE),
-            node("n3", "follower", "n1", THREE));
+            node("n1", ReplicaRole.LEADER, "n1", THREE),
+            node("n3", ReplicaRole.FOLLOWER, "n1", THREE));
 
     assertThat(ClusterStatusTableFormatter.formatShards(cluster))
         .anyMatch(line -> line.matches("main +n1 +leader +5 +88 +0000000000000abc"))

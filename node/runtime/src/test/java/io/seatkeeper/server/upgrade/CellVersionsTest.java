@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,7 @@ class CellVersionsTest {
     List<PeerStatus.Peer> members =
         List.of(new PeerStatus.Peer("n0", "", true), new PeerStatus.Peer("n1", "", true));
     List<PeerStatus.Log> logs =
-        List.of(new PeerStatus.Log("main", "follower", 1, 1, 0, 0, "", members, version));
+        List.of(new PeerStatus.Log("main", ReplicaRole.FOLLOWER, 1, 1, 0, 0, "", members, version));
     List<PeerStatus> nodes = new ArrayList<>();
     for (NodeBuildInfo build : builds) {
       String id = "n" + nodes.size();

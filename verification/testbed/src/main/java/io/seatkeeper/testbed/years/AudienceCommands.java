@@ -30,6 +30,7 @@ import io.seatkeeper.server.auth.OrderKeys.OrderIds;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.keys.SigningKeys;
+import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.ticket.Scan;
 import io.seatkeeper.server.ticketing.ticket.ScanChunk;
@@ -153,7 +154,7 @@ final class AudienceCommands {
             event.key(),
             purchase.reference(),
             paymentId(purchase),
-            "answered",
+            Dispute.State.ANSWERED,
             "fraudulent",
             4_320,
             "EUR",

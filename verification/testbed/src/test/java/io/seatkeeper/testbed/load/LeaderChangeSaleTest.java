@@ -60,6 +60,6 @@ class LeaderChangeSaleTest {
         .filter(hello -> hello.name().equals(node))
         .map(PeerStatus::groups)
         .flatMap(List::stream)
-        .anyMatch(log -> log.group().equals(SHARD) && log.role().equals("leader"));
+        .anyMatch(log -> log.group().equals(SHARD) && log.leads());
   }
 }

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.peer.FreePort;
@@ -72,7 +73,7 @@ final class ThreeNodes implements AutoCloseable {
             return nodes.size() == NODES
                 && nodes.stream()
                     .flatMap(node -> node.groups().stream())
-                    .allMatch(log -> Set.of("leader", "follower").contains(log.role()));
+                    .allMatch(log -> Set.of(ReplicaRole.LEADER, ReplicaRole.FOLLOWER).contains(log.role()));
           });
     }
   }

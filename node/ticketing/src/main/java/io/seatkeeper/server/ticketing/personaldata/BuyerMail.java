@@ -19,9 +19,11 @@ public record BuyerMail(
         String kind,
     @ApiDoc("Distinguishes emails of the same kind; a later one has a higher number.") long number,
     @ApiDoc(
-            "`waiting`, `sent`, `refused` (permanently rejected by the mail server) or `dropped`"
-                + " (no longer needed, or see `reason`).")
-        String state,
+            value =
+                "`waiting`, `sent`, `refused` (permanently rejected by the mail server) or"
+                    + " `dropped` (no longer needed, or see `reason`).",
+            openEnum = true)
+        MailState state,
     @ApiDoc("When the email entered this state.") String at,
     @ApiDoc(
             "The mail server's response to a permanent rejection, or to a temporary one while the"
@@ -30,18 +32,13 @@ public record BuyerMail(
   /** The kind that announces a change of the event, and says nothing of the order. */
   public static final String EVENT_CHANGED = "changed";
 
-  public static final String WAITING = "waiting";
-  public static final String SENT = "sent";
-  public static final String REFUSED = "refused";
-  public static final String DROPPED = "dropped";
-
   /** False for a held-back email, and for a first one that the mail server rejected. */
   public boolean mayHaveArrived() {
-    return number > (state.equals(REFUSED) ? 1 : 0);
+    return number > (state == MailState.REFUSED ? 1 : 0);
   }
 
   /** Whether it did not reach the buyer, who may still need it. */
   public boolean isUndelivered() {
-    return state.equals(REFUSED) || (state.equals(DROPPED) && !reason.isEmpty());
+    return state == MailState.REFUSED || (state == MailState.DROPPED && !reason.isEmpty());
   }
 }

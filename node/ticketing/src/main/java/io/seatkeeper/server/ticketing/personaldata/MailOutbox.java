@@ -79,7 +79,7 @@ public final class MailOutbox {
      * @param number tells it from other mails of the kind
      */
     public Addition(String workspace, StoredBuyer stored, String kind, long number) {
-      this(workspace, stored, List.of(new BuyerMail(kind, number, BuyerMail.WAITING, "", "")));
+      this(workspace, stored, List.of(new BuyerMail(kind, number, MailState.WAITING, "", "")));
     }
   }
 
@@ -110,7 +110,7 @@ public final class MailOutbox {
       for (BuyerMail mail : addition.mails) {
         buyer =
             buyer.withMailResult(
-                new BuyerMail(mail.kind(), mail.number(), BuyerMail.WAITING, now.toString(), ""),
+                new BuyerMail(mail.kind(), mail.number(), MailState.WAITING, now.toString(), ""),
                 null);
         QueuedEmail unsent =
             new QueuedEmail(
@@ -136,7 +136,7 @@ public final class MailOutbox {
     QueuedEmail mail = waiting.mail;
     StoredBuyer stored = personalData.buyer(waiting.workspace, waiting.group, mail.order());
     String since = Instant.ofEpochMilli(mail.since()).toString();
-    BuyerMail put = new BuyerMail(mail.kind(), mail.number(), BuyerMail.WAITING, since, reason);
+    BuyerMail put = new BuyerMail(mail.kind(), mail.number(), MailState.WAITING, since, reason);
     if (stored != null && !stored.buyer().mails().contains(put) && isStillQueued(waiting)) {
       var _ =
           tryApply(
@@ -155,7 +155,7 @@ public final class MailOutbox {
   public record Result(
       Waiting waiting,
       String address,
-      String state,
+      MailState state,
       String reason,
       @Nullable NotifiedState notifiedState) {}
 

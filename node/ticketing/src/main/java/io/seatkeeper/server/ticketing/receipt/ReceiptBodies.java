@@ -25,8 +25,7 @@ public final class ReceiptBodies {
               "`unpaid`: a receipt will be issued once the payment arrives. `none`: nothing was"
                   + " paid for. `deferred`: the order is paid, and its receipts will be issued once"
                   + " the seller has a name.")
-          @FieldLimits(allowed = {"paid", "unpaid", "none", "deferred"})
-          String state,
+          ReceiptState state,
       @ApiDoc("The outstanding amount, in minor units.") long toPay,
       @ApiDoc("ISO 4217.") String currency,
       @ApiDoc("The number of decimal places in an amount.") int currencyDigits,
@@ -130,4 +129,11 @@ public final class ReceiptBodies {
       long net,
       long tax,
       long total) {}
+
+  public enum ReceiptState {
+    PAID,
+    UNPAID,
+    NONE,
+    DEFERRED
+  }
 }

@@ -27,8 +27,7 @@ public final class TicketBodies {
       @ApiDoc(
               "`unpaid`: tickets will be issued once the payment arrives. `cancelled`: nothing is"
                   + " booked any more.")
-          @FieldLimits(allowed = {"valid", "unpaid", "cancelled"})
-          String state,
+          TicketsState state,
       @ApiDoc("One ticket per person.") List<Ticket> tickets,
       @ApiDoc(
               "Gives its holder access to all these tickets; absent if the request used the key of"
@@ -91,8 +90,7 @@ public final class TicketBodies {
       @ApiDoc(
               "`offered` for return, `sent` to a recipient who has not accepted yet, `received` by"
                   + " a transfer, or void because it was `transferred` or `resold`.")
-          @FieldLimits(allowed = {"none", "offered", "sent", "received", "transferred", "resold"})
-          String status,
+          ResaleStatus status,
       @ApiDoc("Whether the event takes returns now, and the caller may offer this ticket.")
           boolean returnable,
       @ApiDoc("Whether the event allows transfers, and the caller may send this ticket.")
@@ -186,4 +184,19 @@ public final class TicketBodies {
       @ApiDoc("The key in X.509 (\"spki\") format, in base64.") String publicKey,
       @ApiDoc("Whether it has a successor. Admit its tickets only if they are on the list.")
           boolean retired) {}
+
+  public enum TicketsState {
+    VALID,
+    UNPAID,
+    CANCELLED
+  }
+
+  public enum ResaleStatus {
+    NONE,
+    OFFERED,
+    SENT,
+    RECEIVED,
+    TRANSFERRED,
+    RESOLD
+  }
 }

@@ -24,7 +24,7 @@ class NotifiedStateTest {
             null,
             null);
     Map<String, String> starts = Map.of("gala", "2099-03-05T19:30:00Z");
-    BuyerMail announcement = new BuyerMail(BuyerMail.EVENT_CHANGED, 1, BuyerMail.SENT, "", "");
+    BuyerMail announcement = new BuyerMail(BuyerMail.EVENT_CHANGED, 1, MailState.SENT, "", "");
 
     Buyer after = buyer.withMailResult(announcement, new NotifiedState(2, 0, starts));
 

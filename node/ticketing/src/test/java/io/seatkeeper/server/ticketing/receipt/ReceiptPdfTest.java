@@ -7,6 +7,7 @@ import io.seatkeeper.server.ticketing.page.ReceiptTexts;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptLine;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptState;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import java.io.IOException;
@@ -31,7 +32,7 @@ class ReceiptPdfTest {
         new Receipts(
             "K7Q2-9XFD",
             "gala",
-            "paid",
+            ReceiptState.PAID,
             0,
             "JPY",
             0,

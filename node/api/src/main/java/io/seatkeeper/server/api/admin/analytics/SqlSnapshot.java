@@ -18,6 +18,7 @@ import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.api.shop.payments.TillStore;
 import io.seatkeeper.server.api.shop.tickets.ScanStore;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.readmodel.Sql;
 import io.seatkeeper.server.text.OrderSource;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
@@ -237,7 +238,7 @@ final class SqlSnapshot {
             Table.ORDERS,
             order.reference(),
             order.event(),
-            OrderMapper.formatState(order.state()),
+            ApiNames.of(order.state()),
             order.currency(),
             PriceBodies.currencyDecimals(order.currency()),
             order.orderFee(),

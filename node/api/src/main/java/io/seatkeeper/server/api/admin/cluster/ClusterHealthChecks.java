@@ -7,10 +7,12 @@ import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterMember;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterReplica;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterShard;
+import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Severity;
 import io.seatkeeper.server.api.admin.cluster.ClusterState.NodeReplicas;
 import io.seatkeeper.server.api.admin.cluster.NodeReport.ReplicaReport;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,9 +26,6 @@ final class ClusterHealthChecks {
   static final long LOW_DISK_BYTES = 1L << 30;
   static final long CRITICAL_DISK_BYTES = 256L << 20;
   static final int LOW_DISK_PERCENT = 5;
-
-  private static final String CRITICAL = "critical";
-  private static final String WARNING = "warning";
 
   private final List<ClusterNode> nodes;
   private final List<ClusterShard> shards;
@@ -49,12 +48,12 @@ final class ClusterHealthChecks {
     if (tolerance.isReduced()) {
       addFinding(
           "fault-tolerance-reduced",
-          WARNING,
+          Severity.WARNING,
           "cluster",
           "The cluster could survive the loss of any %s, but its voters have not been moved yet."
               .formatted(tolerance.attainable().apiName()));
     }
-    findings.sort((one, other) -> one.severity().compareTo(other.severity()));
+    findings.sort(Comparator.comparing(Check::severity));
     return List.copyOf(findings);
   }
 
@@ -63,7 +62,7 @@ final class ClusterHealthChecks {
     if (shard.leader() == null) {
       addFinding(
           "no-leader",
-          CRITICAL,
+          Severity.CRITICAL,
           name,
           "There is no leader for "
               + name
@@ -78,7 +77,7 @@ final class ClusterHealthChecks {
       if (lag != null && lag > MAX_LAG_ENTRIES) {
         addFinding(
             "replica-lags",
-            WARNING,
+            Severity.WARNING,
             replica.node(),
             String.format(
                 Locale.ROOT, "%s is %,d entries behind on %s.", replica.node(), lag, name));
@@ -87,7 +86,7 @@ final class ClusterHealthChecks {
       if (same != null && !same.stateHash().equals(replica.stateHash())) {
         addFinding(
             "state-differs",
-            CRITICAL,
+            Severity.CRITICAL,
             name,
             "%s and %s have diverging states of %s at index %d: one of them is wrong."
                 .formatted(same.node(), replica.node(), name, replica.appliedIndex()));
@@ -117,7 +116,7 @@ final class ClusterHealthChecks {
   private void addAtRisk(String missing, List<String> names) {
     addFinding(
         "no-loss-left",
-        CRITICAL,
+        Severity.CRITICAL,
         missing,
         "One more node failure will stop %s: voter %s is not responding."
             .formatted(String.join(", ", names), missing));
@@ -128,7 +127,7 @@ final class ClusterHealthChecks {
     if (!node.alive()) {
       addFinding(
           "member-silent",
-          WARNING,
+          Severity.WARNING,
           name,
           "%s has not responded for %s.".formatted(name, formatDuration(node.silentMillis())));
       return;
@@ -137,14 +136,14 @@ final class ClusterHealthChecks {
       String reason = node.reason();
       addFinding(
           "node-not-ready",
-          WARNING,
+          Severity.WARNING,
           name,
           name + (reason == null ? " responds, but is not ready." : " is not ready. " + reason));
     }
     if (Boolean.FALSE.equals(node.clockTrusted())) {
       addFinding(
           "clock-not-trusted",
-          WARNING,
+          Severity.WARNING,
           name,
           name + "'s wall clock disagrees with the majority: sales may open at the wrong time.");
     }
@@ -161,7 +160,7 @@ final class ClusterHealthChecks {
     if (little) {
       addFinding(
           "disk-nearly-full",
-          free < CRITICAL_DISK_BYTES ? CRITICAL : WARNING,
+          free < CRITICAL_DISK_BYTES ? Severity.CRITICAL : Severity.WARNING,
           node.name(),
           String.format(
               Locale.ROOT,
@@ -189,13 +188,13 @@ final class ClusterHealthChecks {
   private void addFenced(String event, String shard) {
     addFinding(
         "event-fenced",
-        CRITICAL,
+        Severity.CRITICAL,
         event,
         "Event %s on %s is fenced: its state is inconsistent, so it has stopped selling."
             .formatted(event, shard));
   }
 
-  private void addFinding(String check, String severity, String subject, String summary) {
+  private void addFinding(String check, Severity severity, String subject, String summary) {
     findings.add(new Check(check, severity, subject, summary));
   }
 

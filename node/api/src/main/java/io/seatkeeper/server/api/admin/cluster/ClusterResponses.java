@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.admin.cluster;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -109,7 +110,7 @@ public final class ClusterResponses {
       @ApiDoc("The node that hosts the replica.") String node,
       @ApiDoc("Whether that node responded just now; otherwise these are its last reported values.")
           boolean heard,
-      @ApiDoc("leader, follower, candidate or listener.") String role,
+      @ApiDoc(value = "leader, follower, candidate or listener.", openEnum = true) ReplicaRole role,
       @ApiDoc("Its current term.") long term,
       @ApiDoc("The index of the last applied log entry.") long appliedIndex,
       @ApiDoc("The hash of its state at that index. Replicas at the same index have the same hash.")
@@ -138,7 +139,7 @@ public final class ClusterResponses {
                   + " member-silent, node-not-ready, clock-not-trusted, disk-nearly-full,"
                   + " event-fenced, fault-tolerance-reduced.")
           String check,
-      @ApiDoc("critical or warning.") String severity,
+      @ApiDoc(value = "critical or warning.", openEnum = true) Severity severity,
       @ApiDoc("The shard, node or event.") String subject,
       @ApiDoc("A one-sentence description of the problem.") String summary) {}
 
@@ -233,4 +234,10 @@ public final class ClusterResponses {
       @ApiDoc("Its build version.") @Nullable String version,
       @ApiDoc("The highest feature version that its build supports.")
           @Nullable Integer behaviour) {}
+
+  /** Findings are sorted in this order, so the most severe comes first. */
+  public enum Severity {
+    CRITICAL,
+    WARNING
+  }
 }

@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.admin.cluster;
 
 import io.avaje.jsonb.Json;
+import io.seatkeeper.replication.ReplicaRole;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ public record NodeReport(
   @Json
   public record ReplicaReport(
       String shard,
-      String role,
+      ReplicaRole role,
       long term,
       long appliedIndex,
       String stateHash,

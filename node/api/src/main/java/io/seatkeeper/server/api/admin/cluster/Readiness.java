@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.admin.cluster;
 
 import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardStatus;
 import io.seatkeeper.replication.cluster.ClusterAdminClient.KnownNode;
@@ -20,7 +21,6 @@ import java.util.Optional;
  *     empty when it is ready
  */
 public record Readiness(boolean serving, String reason) {
-  private static final String FOLLOWER = "follower";
   private static final Readiness READY = new Readiness(true, "");
 
   /**
@@ -124,7 +124,7 @@ public record Readiness(boolean serving, String reason) {
   }
 
   private static boolean followsOtherLeader(PeerStatus.Log log, String self) {
-    return log.role().equals(FOLLOWER) && !log.leader().isEmpty() && !log.leader().equals(self);
+    return log.role() == ReplicaRole.FOLLOWER && !log.leader().isEmpty() && !log.leader().equals(self);
   }
 
   /** Whether this node's state allows another node to be stopped. */

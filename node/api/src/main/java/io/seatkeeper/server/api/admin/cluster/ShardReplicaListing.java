@@ -1,6 +1,7 @@
 package io.seatkeeper.server.api.admin.cluster;
 
 import io.seatkeeper.replication.QuorumStatus;
+import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterMember;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterReplica;
@@ -18,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param shards in the order in which the nodes have them
  */
 record ShardReplicaListing(List<ClusterShard> shards) {
-  private static final String LEADER = "leader";
 
   /**
    * Merges the nodes' reports.
@@ -45,7 +45,7 @@ record ShardReplicaListing(List<ClusterShard> shards) {
       ReplicaReport replica = findReplica(known, name);
       if (replica != null
           && known.node().alive()
-          && replica.role().equals(LEADER)
+          && replica.role() == ReplicaRole.LEADER
           && (leading == null || replica.term() > leading.term())) {
         leader = known.node().name();
         leading = replica;

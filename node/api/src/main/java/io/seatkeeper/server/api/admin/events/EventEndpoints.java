@@ -29,7 +29,6 @@ import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.SetupListener;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
-import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
@@ -325,7 +324,7 @@ public final class EventEndpoints {
           venue.seatCount(),
           fenced,
           Instant.ofEpochMilli(createdWallMillis).toString(),
-          SaleBodies.formatState(saleState),
+          saleState,
           saleStopped,
           detector.soldTwice(number),
           EventRules.of(settings, asked.mailOptional()),

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.events;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.EventSettings;
+import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
@@ -27,8 +28,7 @@ public final class EventResponses {
       @ApiDoc("Whether it stopped selling because an invariant was violated.") boolean fenced,
       @ApiDoc(value = "When it was created, for display.", format = "date-time") String createdAt,
       @ApiDoc("The state of the sale.")
-          @FieldLimits(allowed = {"draft", "scheduled", "on-sale", "paused", "closed"})
-          String saleState,
+          SaleState saleState,
       @ApiDoc(
               "Whether the sale is stopped for everyone, including the shop's servers. If so, the"
                   + " state is paused.")

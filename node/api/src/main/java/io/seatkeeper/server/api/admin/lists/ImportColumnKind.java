@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.lists;
 
 import io.seatkeeper.server.cells.ColumnHeaderNormalizer;
 import io.seatkeeper.server.cells.SeatListColumnMapping;
+import io.seatkeeper.server.json.ApiNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -117,7 +118,7 @@ public enum ImportColumnKind {
 
   /** Its name in the query parameter {@code columns}. */
   public String parameterName() {
-    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return ApiNames.of(this);
   }
 
   /** Null for an empty name. */

@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.inventory.export.CsvTable;
 import io.seatkeeper.server.api.inventory.quarantine.LaterSale.LaterPlace;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.auth.ApiKeyCache;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.method.OrderPayment;
 import io.seatkeeper.server.payment.method.PaymentMethod;
@@ -29,7 +30,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
@@ -233,6 +233,6 @@ public final class LaterSalesReport {
   }
 
   private static String stateName(@Nullable OrderView order) {
-    return order == null ? "" : order.state().name().toLowerCase(Locale.ROOT).replace('_', '-');
+    return order == null ? "" : ApiNames.of(order.state());
   }
 }

@@ -58,8 +58,7 @@ public final class RunBodies {
       @ApiDoc("Whether the sale is stopped for everyone.") boolean saleStopped,
       @ApiDoc("Whether it stopped selling because an invariant was violated.") boolean fenced,
       @ApiDoc("Why changes to the run skip it; absent if they do not.")
-          @FieldLimits(allowed = {"past", "cancelled"})
-          @Nullable String locked,
+          @Nullable DateLock locked,
       @ApiDoc("The number of places.") long seats,
       @ApiDoc("Sold places.") long booked,
       @ApiDoc("Held places.") long held,
@@ -157,10 +156,22 @@ public final class RunBodies {
   public record DateOutcome(
       @ApiDoc("The event's key.") String key,
       @ApiDoc("Past and cancelled dates are skipped. An unchanged one had the settings already.")
-          @FieldLimits(allowed = {"changed", "unchanged", "past", "cancelled", "rejected"})
-          String outcome,
+          DateResult outcome,
       @ApiDoc("The settings that were replaced, also before a rejection.") List<String> changed,
       @ApiDoc("The error code of a rejection.") @Nullable String code,
       @ApiDoc("The reason for a rejection.") @Nullable String detail,
       @ApiDoc("The labels or keys that a rejection is about.") @Nullable List<String> objects) {}
+
+  enum DateLock {
+    PAST,
+    CANCELLED
+  }
+
+  enum DateResult {
+    CHANGED,
+    UNCHANGED,
+    PAST,
+    CANCELLED,
+    REJECTED
+  }
 }

@@ -7,18 +7,19 @@ import io.seatkeeper.core.state.InventoryCounts;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.events.EventRevenue;
+import io.seatkeeper.server.api.admin.runs.RunBodies.DateLock;
 import io.seatkeeper.server.api.admin.runs.RunBodies.PaidAmount;
 import io.seatkeeper.server.api.admin.runs.RunBodies.PriceRange;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunDate;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.context.WorkspaceScope;
-import io.seatkeeper.server.api.inventory.salesrules.SaleBodies;
 import io.seatkeeper.server.api.inventory.shows.EventCancellationStore;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventSchedule;
 import io.seatkeeper.server.api.inventory.shows.ShowTimeParser;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.metrics.PublicSaleInventory;
 import java.time.Instant;
 import java.util.Collection;
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Describes the dates of a run, with their sales. Not for event loops. */
 final class RunDateReader {
-  static final String CANCELLED = "cancelled";
 
   /** By event number. Counting reads an event's orders, which may be archived. */
   private final Map<Integer, Figures> cache = new ConcurrentHashMap<>();
@@ -101,11 +101,11 @@ final class RunDateReader {
   }
 
   /** The reason why changes to a run skip a date; null if they do not. */
-  @Nullable String lockOf(EventMetadata event) {
+  @Nullable DateLock lockOf(EventMetadata event) {
     if (cancellations.find(event.workspace(), event.key()) != null) {
-      return CANCELLED;
+      return DateLock.CANCELLED;
     }
-    return EventSchedule.endTime(showOf(event)).isBefore(time.instant()) ? "past" : null;
+    return EventSchedule.endTime(showOf(event)).isBefore(time.instant()) ? DateLock.PAST : null;
   }
 
   private Show showOf(EventMetadata event) {
@@ -123,13 +123,13 @@ final class RunDateReader {
     ShowTimeParser times = ShowTimeParser.of(showOf(event));
     Instant starts = times.starts();
     Instant ends = times.ends();
-    String lock = lockOf(event);
+    DateLock lock = lockOf(event);
     return new RunDate(
         event.key(),
         header.name,
         starts == null ? null : starts.toString(),
         times.zone().getId(),
-        SaleBodies.formatState(header.sale.state()),
+        ApiNames.of(header.sale.state()),
         header.sale.stopped(),
         header.fenced,
         lock,

@@ -12,6 +12,7 @@ import io.seatkeeper.core.engine.Limits;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.admin.runs.RunBodies.DateOutcome;
+import io.seatkeeper.server.api.admin.runs.RunBodies.DateResult;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunChange;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunChangeResult;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunDate;
@@ -174,11 +175,15 @@ final class RunEndpoints {
     Set<RunSetting> changed = EnumSet.noneOf(RunSetting.class);
     try {
       EventMetadata date = events.find(scope, key);
-      String outcome = dates.lockOf(date);
-      if (outcome == null) {
-        CommandDispatcher.catchUp(List.of(date.shard()), CATCH_UP);
-        outcome = change.apply(date, changed) ? "changed" : "unchanged";
-      }
+      DateResult outcome =
+          switch (dates.lockOf(date)) {
+            case PAST -> DateResult.PAST;
+            case CANCELLED -> DateResult.CANCELLED;
+            case null -> {
+              CommandDispatcher.catchUp(List.of(date.shard()), CATCH_UP);
+              yield change.apply(date, changed) ? DateResult.CHANGED : DateResult.UNCHANGED;
+            }
+          };
       return new DateOutcome(key, outcome, RunSetting.apiNames(changed), null, null, null);
     } catch (ProblemException e) {
       Problem problem = e.problem();
@@ -188,7 +193,7 @@ final class RunEndpoints {
       }
       return new DateOutcome(
           key,
-          "rejected",
+          DateResult.REJECTED,
           RunSetting.apiNames(changed),
           problem.code(),
           problem.detail(),

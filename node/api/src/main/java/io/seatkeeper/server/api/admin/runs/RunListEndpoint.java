@@ -8,6 +8,7 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.events.EventIndex;
 import io.seatkeeper.server.api.admin.events.EventIndex.Position;
+import io.seatkeeper.server.api.admin.runs.RunBodies.DateLock;
 import io.seatkeeper.server.api.admin.runs.RunBodies.PaidAmount;
 import io.seatkeeper.server.api.admin.runs.RunBodies.Run;
 import io.seatkeeper.server.api.admin.runs.RunBodies.RunDate;
@@ -90,7 +91,7 @@ final class RunListEndpoint {
     long booked = 0;
     Map<String, Long> paid = new TreeMap<>();
     for (RunDate date : dates) {
-      seats += RunDateReader.CANCELLED.equals(date.locked()) ? date.booked() : date.seats();
+      seats += date.locked() == DateLock.CANCELLED ? date.booked() : date.seats();
       booked += date.booked();
       date.paid().forEach(each -> paid.merge(each.currency(), each.amount(), Long::sum));
     }

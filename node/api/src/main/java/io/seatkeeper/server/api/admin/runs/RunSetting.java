@@ -1,5 +1,6 @@
 package io.seatkeeper.server.api.admin.runs;
 
+import io.seatkeeper.server.json.ApiNames;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -27,7 +28,7 @@ enum RunSetting {
 
   static List<String> apiNames(Set<RunSetting> settings) {
     return settings.stream()
-        .map(setting -> setting.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+        .map(ApiNames::of)
         .toList();
   }
 }

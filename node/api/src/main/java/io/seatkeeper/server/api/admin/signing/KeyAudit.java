@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.admin.signing.SigningKeyBodies.KeyToReplace;
 import io.seatkeeper.server.api.admin.staff.StaffStore;
 import io.seatkeeper.server.api.inventory.context.Workspaces;
 import io.seatkeeper.server.api.shop.changes.WebhookStore;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.keys.BuyerSecrets;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.keys.SealingKeys.Condition;
@@ -92,7 +93,7 @@ public final class KeyAudit {
               : "Backups from before the upgrade reveal %s. ";
       found.add(
           new KeyToReplace(
-              kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+              ApiNames.of(kind),
               name,
               condition.name().toLowerCase(Locale.ROOT),
               problem.formatted(kind.subject.formatted(name)) + kind.remedy));

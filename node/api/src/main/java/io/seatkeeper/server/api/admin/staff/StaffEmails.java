@@ -13,6 +13,7 @@ import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.page.EmailTexts;
 import io.seatkeeper.server.ticketing.page.PageTexts;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.UndeliveredMails;
 import java.util.List;
@@ -97,7 +98,7 @@ final class StaffEmails {
         new BuyerMail(
             "staff-" + kind,
             1,
-            sent ? BuyerMail.SENT : BuyerMail.REFUSED,
+            sent ? MailState.SENT : MailState.REFUSED,
             undelivered.time().instant().toString(),
             response.reason());
     var email = new UndeliveredMails.Failure(account.login(), result, "", null);

@@ -7,7 +7,6 @@ import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Change.EventFact;
 import io.seatkeeper.core.state.EventSale;
 import io.seatkeeper.server.json.ApiDoc;
-import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.live.LiveAnnouncement;
@@ -37,8 +36,7 @@ public final class SaleBodies {
   @ResponseSchema(schemaName = "EventSale", writesNulls = true)
   public record Sale(
       @ApiDoc("The state of the sale.")
-          @FieldLimits(allowed = {"draft", "scheduled", "on-sale", "paused", "closed"})
-          String state,
+          SaleState state,
       @ApiDoc("Whether it has ever been on general sale.") boolean opened,
       @ApiDoc(
               value = "When the general sale starts or started; null if no time is scheduled.",
@@ -115,7 +113,7 @@ public final class SaleBodies {
     SaleSchedule schedule = sale.schedule();
     long opensAt = sale.opensAtWallMillis();
     return new Sale(
-        formatState(sale.state()),
+        sale.state(),
         sale.opened(),
         schedule.onSaleWallMillis() == 0 ? null : formatTime(schedule.onSaleWallMillis()),
         opensAt == Long.MAX_VALUE ? null : Math.max(0, opensAt - now),
@@ -138,10 +136,6 @@ public final class SaleBodies {
 
   private static String formatTime(long millis) {
     return Instant.ofEpochMilli(millis).toString();
-  }
-
-  public static String formatState(SaleState state) {
-    return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
   public static SaleState parseState(String word) {

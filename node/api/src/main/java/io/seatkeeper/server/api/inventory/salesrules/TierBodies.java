@@ -4,13 +4,13 @@ import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Prices.TicketType;
 import io.seatkeeper.core.command.Prices.Tier;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.order.TierStatus;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.problem.Problems;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The request and response bodies of price tiers. */
@@ -88,15 +88,14 @@ public final class TierBodies {
       @ApiDoc(
               "Only `on-sale` can be ordered, or `upcoming` together with the last tickets of the"
                   + " tier before it.")
-          @FieldLimits(allowed = {"on-sale", "upcoming", "sold-out", "ended"})
-          String status,
+          TierStatus status,
       @ApiDoc("The tickets left in the tier; absent if it has no quantity.")
           @Nullable Integer remaining) {
 
     static TypeAvailability of(TicketType type, TierAvailability tiers) {
       return new TypeAvailability(
           type.key(),
-          tiers.status(type).name().toLowerCase(Locale.ROOT).replace('_', '-'),
+          tiers.status(type),
           tiers.remaining(type));
     }
   }

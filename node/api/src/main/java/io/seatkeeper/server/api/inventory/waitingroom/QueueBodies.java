@@ -13,7 +13,6 @@ import io.seatkeeper.core.waitingroom.QueueDraw;
 import io.seatkeeper.server.api.inventory.salesrules.TierAvailability;
 import io.seatkeeper.server.json.ApiDoc;
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.ticketing.waitingroom.ProofOfWork;
 import io.seatkeeper.server.ticketing.waitingroom.QueueSpeedEstimator;
@@ -36,19 +35,7 @@ public final class QueueBodies {
       @ApiDoc(
               "soon: the queue is not open yet. open: people who join now enter a draw. drawn: the"
                   + " sale opens soon.")
-          @FieldLimits(
-              allowed = {
-                "off",
-                "soon",
-                "open",
-                "drawing",
-                "drawn",
-                "moving",
-                "paused",
-                "sold-out",
-                "over"
-              })
-          String state,
+          QueueState state,
       @ApiDoc("How many people have joined.") long people,
       @ApiDoc("Everyone with a queue position below this number may enter.") long called,
       @ApiDoc("Time until the queue opens.") @Nullable Long opensInMillis,
@@ -126,7 +113,7 @@ public final class QueueBodies {
     WaitingRoomView room = event.room();
     if (room == null || !room.settings().on()) {
       return new Line(
-          "off",
+          QueueState.OFF,
           0,
           0,
           null,
@@ -156,7 +143,7 @@ public final class QueueBodies {
             .toList();
     QueueSupplementalSettings notes = data.settings();
     return new Line(
-        data.cancellationNote() == null ? queueState(event, room, nowMillis, free) : "over",
+        data.cancellationNote() == null ? queueState(event, room, nowMillis, free) : QueueState.OVER,
         room.joinedCount(),
         room.calledCount(),
         millisUntil(opensAt, settings.opensBeforeMillis(), nowMillis),
@@ -181,33 +168,33 @@ public final class QueueBodies {
         notes.registrationMethods().isEmpty() ? null : notes.registrationMethods());
   }
 
-  private static String queueState(
+  private static QueueState queueState(
       EventView event, WaitingRoomView room, long nowMillis, long free) {
     SaleState sale = event.sale().state();
     if (sale == SaleState.CLOSED) {
-      return "over";
+      return QueueState.OVER;
     }
     if (sale == SaleState.DRAFT) {
-      return "soon";
+      return QueueState.SOON;
     }
     if (sale == SaleState.PAUSED || event.sale().stopped()) {
-      return "paused";
+      return QueueState.PAUSED;
     }
     if (millisUntil(
             event.sale().opensAtWallMillis(), room.settings().opensBeforeMillis(), nowMillis)
         != null) {
-      return "soon";
+      return QueueState.SOON;
     }
     if (!room.latestDraw().closed()) {
-      return "open";
+      return QueueState.OPEN;
     }
     if (!room.isDrawn()) {
-      return "drawing";
+      return QueueState.DRAWING;
     }
     if (sale == SaleState.SCHEDULED) {
-      return "drawn";
+      return QueueState.DRAWN;
     }
-    return free == 0 ? "sold-out" : room.policy().paused() ? "paused" : "moving";
+    return free == 0 ? QueueState.SOLD_OUT : room.policy().paused() ? QueueState.PAUSED : QueueState.MOVING;
   }
 
   private static @Nullable Long millisUntil(long opensAt, long beforeMillis, long nowMillis) {
@@ -261,5 +248,17 @@ public final class QueueBodies {
         .map(Price::amount)
         .min(Long::compare)
         .orElse(null);
+  }
+
+  enum QueueState {
+    OFF,
+    SOON,
+    OPEN,
+    DRAWING,
+    DRAWN,
+    MOVING,
+    PAUSED,
+    SOLD_OUT,
+    OVER
   }
 }

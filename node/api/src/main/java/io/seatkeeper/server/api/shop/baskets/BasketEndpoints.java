@@ -21,6 +21,7 @@ import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.CellRouting;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
 import java.util.Comparator;
@@ -116,12 +117,12 @@ record BasketEndpoints(
         orders.stream()
             .allMatch(
                 each ->
-                    each.state().equals(first.state()) || (each.total() == 0 && first.total() > 0));
+                    each.state() == first.state() || (each.total() == 0 && first.total() > 0));
     return ApiResponse.json(
         status,
         new Basket(
             Objects.requireNonNull(first.basket()),
-            alike ? first.state() : "mixed",
+            alike ? ApiNames.of(first.state()) : "mixed",
             orders.stream().mapToLong(Order::total).sum(),
             first.currency(),
             first.currencyDigits(),

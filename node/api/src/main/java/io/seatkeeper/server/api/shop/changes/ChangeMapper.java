@@ -19,8 +19,8 @@ import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
-import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.cell.CellMoves;
+import io.seatkeeper.server.json.ApiNames;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -98,7 +98,7 @@ final class ChangeMapper {
                   describeOrder(shard, change, order.order())
                       .map(DepartedEvent.Order::shopReference)
                       .orElse(null),
-                  OrderMapper.formatState(order.state()),
+                  ApiNames.of(order.state()),
                   order.total(),
                   null,
                   null,
@@ -182,7 +182,7 @@ final class ChangeMapper {
       case OPEN -> "opened";
       case CAPTURED -> "paid";
       case CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED ->
-          OrderMapper.formatState(state);
+          ApiNames.of(state);
     };
   }
 

@@ -15,6 +15,7 @@ import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Addition;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
@@ -164,7 +165,7 @@ public final class AbandonedMails {
       BuyerMail mail = kept == null ? null : kept.buyer().latestMail(NotificationService.CHANGED);
       if (kept == null
           || mail == null
-          || !mail.state().equals(BuyerMail.WAITING)
+          || mail.state() != MailState.WAITING
           || !includes(mail)
           || !isOnlyAbout(event, kept.buyer())
           || outbox.removeMails(event.workspace(), kept, List.of(mail), kept.buyer().told())) {
@@ -195,7 +196,7 @@ public final class AbandonedMails {
               .toList();
       NotifiedState told = buyer.told();
       NotifiedState known =
-          mails.stream().anyMatch(mail -> mail.state().equals(BuyerMail.SENT))
+          mails.stream().anyMatch(mail -> mail.state() == MailState.SENT)
               ? new NotifiedState(
                   OTHER_PLACES,
                   Math.min(buyer.notifiedRefund(), later.moneyBackBefore()),
@@ -239,7 +240,7 @@ public final class AbandonedMails {
       // Only the start that an email names is recorded, so any other detail may have been in it.
       boolean isRecorded = told != null && isPostponement();
       return mails.stream()
-          .filter(mail -> mail.state().equals(BuyerMail.SENT))
+          .filter(mail -> mail.state() == MailState.SENT)
           .anyMatch(mail -> !isRecorded || mail.kind().equals(NotificationService.CHANGED));
     }
 

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.mails;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailAddress;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -84,7 +85,7 @@ final class MailRateLimiter {
   /** Counts the emails that another node has sent, as far as the buyer's record lists them. */
   synchronized void recoverCounts(String group, Buyer buyer) {
     for (BuyerMail mail : buyer.unconfirmed() ? buyer.mails() : List.<BuyerMail>of()) {
-      if (mail.state().equals(BuyerMail.SENT)) {
+      if (mail.state() == MailState.SENT) {
         CountedMail sent = new CountedMail("", Instant.parse(mail.at()).toEpochMilli());
         countMail(orderKey(group, buyer.order()), sent);
         countMail(addressKey(buyer.mail()), sent);

@@ -18,6 +18,7 @@ import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Addition;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
@@ -171,7 +172,7 @@ public final class NotificationService {
 
   /** Returns the marker for a buyer who gets no ticket email, but does get later ones. */
   public static BuyerMail heldBackMarker(Instant now) {
-    return new BuyerMail(TICKETS, 0, BuyerMail.DROPPED, now.toString(), "");
+    return new BuyerMail(TICKETS, 0, MailState.DROPPED, now.toString(), "");
   }
 
   public static boolean areTicketsHeldBack(Buyer buyer) {
@@ -232,7 +233,7 @@ public final class NotificationService {
       }
       // A reminder keeps its number, which is the start that it is for.
       BuyerMail before = kind.equals(REMINDER) ? null : kept.buyer().latestMail(kind);
-      boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
+      boolean waits = before != null && before.state() == MailState.WAITING;
       long number = before == null ? minNumber : Math.max(minNumber, before.number() + 1);
       if (waits || tryQueue(found, List.of(kept), kind, number)) {
         return true;
@@ -440,7 +441,7 @@ public final class NotificationService {
   private boolean isSent(BuyerMail before, long number) {
     boolean counts = !abandoned.includes(before) && before.number() >= number;
     return before.kind().equals(REMINDER)
-        ? before.number() == number || (counts && before.state().equals(BuyerMail.SENT))
+        ? before.number() == number || (counts && before.state() == MailState.SENT)
         : counts;
   }
 

@@ -9,6 +9,7 @@ import io.seatkeeper.server.payment.LostDisputes;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.NotifiedState;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import java.time.Instant;
@@ -107,7 +108,7 @@ final class OrderNotificationRule {
 
   private static boolean wasSent(Buyer buyer, String kind) {
     BuyerMail mail = buyer.latestMail(kind);
-    return mail != null && mail.state().equals(BuyerMail.SENT);
+    return mail != null && mail.state() == MailState.SENT;
   }
 
   /** The first mail of a kind, or another one with news once the last was sent. */
@@ -116,7 +117,7 @@ final class OrderNotificationRule {
     if (before == null) {
       return new DueMail(kind, 1);
     }
-    return news && before.state().equals(BuyerMail.SENT)
+    return news && before.state() == MailState.SENT
         ? new DueMail(kind, before.number() + 1)
         : null;
   }
@@ -132,8 +133,8 @@ final class OrderNotificationRule {
           false);
     }
     BuyerMail before = buyer.latestMail(NotificationService.UPDATED);
-    boolean waits = before != null && before.state().equals(BuyerMail.WAITING);
-    return tickets.state().equals(BuyerMail.SENT)
+    boolean waits = before != null && before.state() == MailState.WAITING;
+    return tickets.state() == MailState.SENT
             && !waits
             && hasUnreportedChange(order, tickets, buyer.told())
         ? new DueMail(NotificationService.UPDATED, before == null ? 1 : before.number() + 1)
@@ -165,13 +166,13 @@ final class OrderNotificationRule {
     BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
     if (changes.isEmpty()
         || tickets == null
-        || !(tickets.state().equals(BuyerMail.SENT)
+        || !(tickets.state() == MailState.SENT
             || NotificationService.areTicketsHeldBack(buyer))) {
       return null;
     }
     BuyerMail before = buyer.latestMail(kind);
     long latest = changes.getLast().wallMillis();
-    return before == null || (before.number() < latest && !before.state().equals(BuyerMail.WAITING))
+    return before == null || (before.number() < latest && before.state() != MailState.WAITING)
         ? new DueMail(kind, latest)
         : null;
   }

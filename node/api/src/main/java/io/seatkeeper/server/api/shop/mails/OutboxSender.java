@@ -14,10 +14,10 @@ import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.mailworker.MailAttempt;
 import io.seatkeeper.server.ticketing.mailworker.MailConnection;
 import io.seatkeeper.server.ticketing.mailworker.MailWorker;
-import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Result;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox.Waiting;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -209,12 +209,12 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   private void onResultRecorded(Result result) {
-    if (result.state().equals(BuyerMail.SENT)) {
+    if (result.state() == MailState.SENT) {
       if (!ContactMails.isToContact(result.waiting())) {
         settled.add(result.waiting());
       }
       sent.incrementAndGet();
-    } else if (result.state().equals(BuyerMail.REFUSED)) {
+    } else if (result.state() == MailState.REFUSED) {
       rejected.incrementAndGet();
     } else if (result.reason().equals(TOO_MANY)) {
       rateLimited.incrementAndGet();
@@ -260,7 +260,7 @@ public final class OutboxSender implements AutoCloseable {
       results.add(
           email == null
               ? droppedResult(mail)
-              : new Result(mail, email.to(), BuyerMail.DROPPED, TOO_MANY, null));
+              : new Result(mail, email.to(), MailState.DROPPED, TOO_MANY, null));
       return null;
     }
     return handleAttempt(session, mail, before, connection.send(session.server(), email));
@@ -296,7 +296,7 @@ public final class OutboxSender implements AutoCloseable {
     switch (attempt.delivery()) {
       case SENT -> {
         globalDelay = Delay.NONE;
-        results.add(new Result(mail, attempt.to(), BuyerMail.SENT, "", attempt.told()));
+        results.add(new Result(mail, attempt.to(), MailState.SENT, "", attempt.told()));
         return null;
       }
       case REFUSED -> {
@@ -305,7 +305,7 @@ public final class OutboxSender implements AutoCloseable {
         results.add(
             gone
                 ? droppedResult(mail)
-                : new Result(mail, attempt.to(), BuyerMail.REFUSED, attempt.reason(), null));
+                : new Result(mail, attempt.to(), MailState.REFUSED, attempt.reason(), null));
         return null;
       }
       case AWAY -> pause(attempt.reason());
@@ -329,7 +329,7 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   private static Result droppedResult(Waiting mail) {
-    return new Result(mail, "", BuyerMail.DROPPED, "", null);
+    return new Result(mail, "", MailState.DROPPED, "", null);
   }
 
   /** Emails that were queued together share their revision. */

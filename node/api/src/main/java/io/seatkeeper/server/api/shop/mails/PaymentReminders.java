@@ -15,6 +15,7 @@ import io.seatkeeper.server.api.shop.orders.UnpaidOrderSearch;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import java.time.Duration;
@@ -86,7 +87,7 @@ final class PaymentReminders {
     BuyerMail details = buyer.latestMail(NotificationService.RESERVATION);
     BuyerMail reminder = buyer.latestMail(NotificationService.PAYMENT_REMINDER);
     return details != null
-        && details.state().equals(BuyerMail.SENT)
+        && details.state() == MailState.SENT
         && Instant.parse(details.at()).toEpochMilli() < nowMillis - DAY_MILLIS
         && (reminder == null || Instant.parse(reminder.at()).isBefore(Instant.parse(details.at())));
   }

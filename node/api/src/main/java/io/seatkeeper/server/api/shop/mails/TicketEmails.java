@@ -21,6 +21,7 @@ import io.seatkeeper.server.ticketing.ticket.ResaleTexts;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketsState;
 import io.seatkeeper.server.ticketing.ticket.TicketPdf;
 import io.seatkeeper.server.ticketing.ticket.TicketQrCode;
 import io.vertx.core.buffer.Buffer;
@@ -61,7 +62,7 @@ final class TicketEmails {
     Tickets its =
         tickets.ticketsForEmail(found.event(), found.order().reference(), settings.pages());
     String page = its.url();
-    if (!its.state().equals("valid")
+    if (its.state() != TicketsState.VALID
         || (its.tickets().isEmpty() && its.transferred() == null)
         || page == null) {
       return null;

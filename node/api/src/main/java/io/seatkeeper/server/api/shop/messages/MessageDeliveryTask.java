@@ -20,6 +20,7 @@ import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore.StoredBuyer;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
@@ -144,12 +145,12 @@ final class MessageDeliveryTask {
   }
 
   private static Delivery countDeliveries(Audience audience, Message message) {
-    List<String> states = audience.mails(message.mailKind()).map(BuyerMail::state).toList();
-    int sent = Collections.frequency(states, BuyerMail.SENT);
+    List<MailState> states = audience.mails(message.mailKind()).map(BuyerMail::state).toList();
+    int sent = Collections.frequency(states, MailState.SENT);
     return new Delivery(
         audience.size(),
         sent,
-        states.size() - sent - Collections.frequency(states, BuyerMail.WAITING));
+        states.size() - sent - Collections.frequency(states, MailState.WAITING));
   }
 
   /** Returns the readings by message; null if no message is unfinished. */
@@ -247,7 +248,7 @@ final class MessageDeliveryTask {
         .mails(message.mailKind())
         .mapToLong(
             mail ->
-                mail.state().equals(BuyerMail.WAITING)
+                mail.state() == MailState.WAITING
                     ? now
                     : Instant.parse(mail.at()).toEpochMilli())
         .filter(at -> at > now - HOUR_MILLIS)

@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.shop.orders;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.engine.Limits;
+import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.server.api.inventory.context.CommonRequests;
 import io.seatkeeper.server.api.inventory.salesrules.SaleRequests;
 import io.seatkeeper.server.json.ApiDoc;
@@ -59,19 +60,7 @@ public final class OrderBodies {
       @ApiDoc("The key of the order's first event.") String event,
       @ApiDoc("The display name.") String eventName,
       @ApiDoc("The order's state.")
-          @FieldLimits(
-              allowed = {
-                "open",
-                "confirmed",
-                "captured",
-                "failed",
-                "expired",
-                "cancelled",
-                "voided",
-                "refund-due",
-                "refunded"
-              })
-          String state,
+          OrderState state,
       @ApiDoc("The order's tickets.") List<Line> lines,
       @ApiDoc("Booking fee for the order, in minor units.") long orderFee,
       @ApiDoc("The order total, in minor units.") long total,
@@ -427,6 +416,6 @@ public final class OrderBodies {
       @ApiDoc("The order's reference.") String order,
       @ApiDoc("The event's key.") String event,
       @ApiDoc("The event's name.") String eventName,
-      @ApiDoc("The order's state.") String state,
+      @ApiDoc(value = "The order's state.", openEnum = true) OrderState state,
       @Nullable UsedPaymentMethod paymentMethod) {}
 }

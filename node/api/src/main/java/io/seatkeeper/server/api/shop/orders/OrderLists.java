@@ -26,6 +26,7 @@ import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.route.Content;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
@@ -213,7 +214,7 @@ public final class OrderLists {
       return null;
     }
     for (OrderState state : OrderState.values()) {
-      if (OrderMapper.formatState(state).equals(word)) {
+      if (ApiNames.of(state).equals(word)) {
         return state;
       }
     }
@@ -221,7 +222,7 @@ public final class OrderLists {
         "state",
         "The parameter state must be one of "
             + Stream.of(OrderState.values())
-                .map(OrderMapper::formatState)
+                .map(ApiNames::of)
                 .collect(Collectors.joining(", "))
             + ".");
   }

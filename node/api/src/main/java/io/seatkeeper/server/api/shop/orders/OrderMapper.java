@@ -111,10 +111,6 @@ public final class OrderMapper {
         living == null ? archive.readPurged(event, seen -> EventInfo.of(seen, true)) : living);
   }
 
-  public static String formatState(OrderState state) {
-    return state.name().toLowerCase(Locale.ROOT).replace('_', '-');
-  }
-
   public static String formatTime(long wallMillis) {
     return Instant.ofEpochMilli(wallMillis).toString();
   }
@@ -140,7 +136,7 @@ public final class OrderMapper {
         order.reference(),
         event,
         first == null ? "" : first.name,
-        formatState(order.state()),
+        order.state(),
         mapLines(order),
         order.orderFee(),
         order.total(),

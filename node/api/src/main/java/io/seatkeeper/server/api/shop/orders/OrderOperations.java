@@ -24,6 +24,7 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
@@ -107,7 +108,7 @@ public final class OrderOperations {
   void refreshPayment(OrderBodies.Order read) {
     if (read.paymentMethod() != null
         && Stream.of(OrderState.OPEN, OrderState.EXPIRED)
-            .map(OrderMapper::formatState)
+            .map(ApiNames::of)
             .anyMatch(read.state()::equals)) {
       payments.refresh(new OrderName(read.event(), read.order()));
     }

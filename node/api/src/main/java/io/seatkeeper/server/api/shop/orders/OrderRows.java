@@ -9,6 +9,7 @@ import io.seatkeeper.server.api.inventory.salesrules.ExternallyPaidOrders;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.shop.orders.OrderBodies.Line;
 import io.seatkeeper.server.auth.Secret;
+import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.text.OrderSource;
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import java.util.Iterator;
@@ -91,7 +92,7 @@ final class OrderRows {
     for (Line line : mapper.mapLines(order)) {
       table
           .cell(order.reference())
-          .cell(OrderMapper.formatState(order.state()))
+          .cell(ApiNames.of(order.state()))
           .cell(line.event())
           .cell(line.label())
           .cell(line.quantity())

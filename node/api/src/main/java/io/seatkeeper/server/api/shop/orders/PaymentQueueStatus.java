@@ -13,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 public final class PaymentQueueStatus {
   private static final long MAX_PAUSE_SECONDS = 10;
 
-  private static final String OPEN = OrderMapper.formatState(OrderState.OPEN);
-
   private final PaymentProcessor payments;
 
   public PaymentQueueStatus(PaymentProcessor payments) {
@@ -33,7 +31,7 @@ public final class PaymentQueueStatus {
   }
 
   Order withPosition(String event, Order order) {
-    return order.state().equals(OPEN)
+    return order.state() == OrderState.OPEN
         ? order.withQueuePosition(positionOf(event, order.order()))
         : order;
   }

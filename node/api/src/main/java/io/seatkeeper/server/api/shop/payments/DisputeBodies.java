@@ -2,8 +2,8 @@ package io.seatkeeper.server.api.shop.payments;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
-import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
+import io.seatkeeper.server.payment.Dispute;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.NamedPaymentMethod;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +15,6 @@ public final class DisputeBodies {
   /**
    * A stored dispute.
    *
-   * @param state the lower-case name of a state of {@link io.seatkeeper.server.payment.Dispute}
    * @param openedAt ISO 8601 in UTC
    * @param answerBy the organiser's deadline for responding; null if no response is needed
    * @param method the API name of the payment method; null for cards
@@ -25,7 +24,7 @@ public final class DisputeBodies {
       String event,
       String order,
       String payment,
-      String state,
+      Dispute.State state,
       String reason,
       long amount,
       String currency,
@@ -34,10 +33,10 @@ public final class DisputeBodies {
       @Nullable String method,
       @Nullable String closedAt) {
     static final KeptDispute NONE =
-        new KeptDispute("", "", "", "", "", 0, "", "", null, null, null);
+        new KeptDispute("", "", "", Dispute.State.OPEN, "", 0, "", "", null, null, null);
 
     boolean isClosed() {
-      return state.equals("won") || state.equals("lost");
+      return state.isOver();
     }
   }
 
@@ -49,7 +48,7 @@ public final class DisputeBodies {
       String event,
       String order,
       String payment,
-      @FieldLimits(allowed = {"open", "answered", "won", "lost"}) String state,
+      Dispute.State state,
       @ApiDoc("The reason, as given by the provider.") String reason,
       @ApiDoc("In minor units.") long amount,
       String currency,

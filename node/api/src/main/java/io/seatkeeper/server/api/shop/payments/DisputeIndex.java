@@ -33,7 +33,7 @@ final class DisputeIndex {
   /** The orders with a dispute that the organiser has not won. */
   synchronized Set<String> disputedOrders(String workspace, String group) {
     return inGroup(workspace, group)
-        .filter(dispute -> !dispute.state().equals(DisputeStore.stateName(Dispute.State.WON)))
+        .filter(dispute -> dispute.state() != Dispute.State.WON)
         .map(KeptDispute::order)
         .collect(Collectors.toUnmodifiableSet());
   }
@@ -78,7 +78,7 @@ final class DisputeIndex {
       Group group = new Group(key.workspace(), EventDirectory.groupOf(dispute.event()));
       groups.put(key, group);
       byGroup.computeIfAbsent(group, _ -> new HashMap<>()).put(key, dispute);
-      if (dispute.state().equals(DisputeStore.stateName(Dispute.State.OPEN))) {
+      if (dispute.state() == Dispute.State.OPEN) {
         open.add(key);
       }
     }

@@ -47,7 +47,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -187,8 +186,7 @@ public final class DisputeStore implements DisputeSink {
   List<LostDispute> listLost() {
     return catalogue.read(ShardView::workspaces).stream()
         .flatMap(workspace -> documents.list(workspace.workspace()).entrySet().stream())
-        .filter(
-            document -> document.getValue().record().state().equals(stateName(Dispute.State.LOST)))
+        .filter(document -> document.getValue().record().state() == Dispute.State.LOST)
         .map(document -> toLostDispute(document.getKey(), document.getValue().record()))
         .toList();
   }
@@ -265,7 +263,7 @@ public final class DisputeStore implements DisputeSink {
         order.event(),
         order.reference(),
         dispute.payment(),
-        stateName(dispute.state()),
+        dispute.state(),
         dispute.reason(),
         dispute.amount(),
         dispute.currency(),
@@ -273,10 +271,6 @@ public final class DisputeStore implements DisputeSink {
         answerBy == null ? null : Instant.ofEpochMilli(answerBy).toString(),
         method,
         dispute.state().isOver() ? closedAt : null);
-  }
-
-  static String stateName(Dispute.State state) {
-    return state.name().toLowerCase(Locale.ROOT);
   }
 
   /** An event's key may have passed to another workspace since the order was paid. */

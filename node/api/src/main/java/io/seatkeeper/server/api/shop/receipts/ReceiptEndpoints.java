@@ -115,14 +115,14 @@ public final class ReceiptEndpoints {
 
   private static String missingReceiptMessage(Receipts found) {
     return switch (found.state()) {
-      case "unpaid" ->
+      case UNPAID ->
           "Order %s is not paid yet. A receipt will be available once payment is received."
               .formatted(found.order());
-      case "deferred" ->
+      case DEFERRED ->
           "The receipt of order %s will be issued once the seller's details are entered."
               .formatted(found.order());
-      case "none" -> "Nothing was paid for order %s.".formatted(found.order());
-      default ->
+      case NONE -> "Nothing was paid for order %s.".formatted(found.order());
+      case PAID ->
           "Order %s has %d receipts, including corrections."
               .formatted(found.order(), found.receipts().size());
     };

@@ -22,6 +22,7 @@ import io.seatkeeper.server.ticketing.personaldata.ReceiptRecipientStore.KeptRec
 import io.seatkeeper.server.ticketing.receipt.OrderRevision;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipt;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptSeller;
+import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.ReceiptState;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Receipts;
 import io.seatkeeper.server.ticketing.receipt.ReceiptBodies.Recipient;
 import io.seatkeeper.server.ticketing.receipt.TaxRequests.Taxes;
@@ -100,10 +101,11 @@ public final class ReceiptService {
     ReceiptSeller seller =
         moved.sellerAt(
             order, revisions.isEmpty() ? Long.MAX_VALUE : revisions.getFirst().wallMillis());
+    ReceiptState paidState = seller == null ? ReceiptState.DEFERRED : ReceiptState.PAID;
     return new Receipts(
         order.reference(),
         event.key(),
-        unpaid ? "unpaid" : receipts.isEmpty() ? "none" : seller == null ? "deferred" : "paid",
+        unpaid ? ReceiptState.UNPAID : receipts.isEmpty() ? ReceiptState.NONE : paidState,
         unpaid ? order.total() : order.owed(),
         order.currency(),
         PriceBodies.currencyDecimals(order.currency()),

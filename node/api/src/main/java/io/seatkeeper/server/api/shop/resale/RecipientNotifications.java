@@ -14,6 +14,7 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.Recipient;
@@ -207,7 +208,7 @@ final class RecipientNotifications implements ContactMails.Audience {
 
   private boolean notifyThenErase(StoredRecipient stored) throws InterruptedException {
     BuyerMail last = transfers.lastMail(stored, PASSED_ON);
-    boolean notified = last != null && !last.state().equals(BuyerMail.WAITING);
+    boolean notified = last != null && last.state() != MailState.WAITING;
     if (last == null || notified) {
       personalData.apply(
           notified

@@ -37,6 +37,7 @@ import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.text.Letterhead;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
 import io.seatkeeper.server.ticketing.personaldata.MailOutbox;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.QueuedEmail;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore;
@@ -186,14 +187,14 @@ final class TransferService {
     }
     MailOutbox outbox = new MailOutbox(personalData, time);
     String subject = stored.recipient().outboxKey();
-    String state =
+    MailState state =
         outbox.isQueued(stored.workspace(), stored.group(), MAIL + kind, subject)
-            ? BuyerMail.WAITING
+            ? MailState.WAITING
             : outbox
                     .undelivered()
                     .hasFailed(stored.workspace(), stored.group(), MAIL + kind, subject)
-                ? BuyerMail.REFUSED
-                : BuyerMail.SENT;
+                ? MailState.REFUSED
+                : MailState.SENT;
     return new BuyerMail(kind, number, state, Instant.ofEpochMilli(number).toString(), "");
   }
 

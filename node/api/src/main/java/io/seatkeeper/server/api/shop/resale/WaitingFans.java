@@ -7,6 +7,7 @@ import io.seatkeeper.server.api.shop.mails.ContactMails;
 import io.seatkeeper.server.api.shop.mails.NotificationService;
 import io.seatkeeper.server.api.shop.resale.WaitingContacts.StoredContact;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ record WaitingFans(WaitingListService lists, WaitingContacts contacts, TimeSourc
         PersonalDataStore.normaliseAddress(stored.contact().mail()),
         edition == null
             ? null
-            : new BuyerMail(NotificationService.CHANGED, edition, BuyerMail.SENT, "", ""),
+            : new BuyerMail(NotificationService.CHANGED, edition, MailState.SENT, "", ""),
         number ->
             WaitingContacts.emailChanges(
                 event,

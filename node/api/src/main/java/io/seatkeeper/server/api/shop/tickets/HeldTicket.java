@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.shop.tickets;
 import io.seatkeeper.core.order.OrderLine;
 import io.seatkeeper.server.ticketing.personaldata.PersonalDataStore;
 import io.seatkeeper.server.ticketing.personaldata.TicketRecipientStore.StoredRecipient;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.ResaleStatus;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.util.List;
 import java.util.stream.Stream;
@@ -25,11 +26,14 @@ public record HeldTicket(
     @Nullable StoredRecipient recipient,
     List<StoredRecipient> invitations) {
 
-  /** The state as the API names it. */
-  public String state() {
-    return offered
-        ? "offered"
-        : !invitations.isEmpty() ? "sent" : transferred ? "received" : "none";
+  public ResaleStatus state() {
+    if (offered) {
+      return ResaleStatus.OFFERED;
+    }
+    if (!invitations.isEmpty()) {
+      return ResaleStatus.SENT;
+    }
+    return transferred ? ResaleStatus.RECEIVED : ResaleStatus.NONE;
   }
 
   /** Equal for the tickets of one holder within an order; empty for the buyer. */

@@ -13,6 +13,7 @@ import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.auth.Secret;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.route.KeyedLinks;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.ResaleStatus;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
 import java.util.function.Predicate;
@@ -130,9 +131,9 @@ public final class TicketAccess {
     boolean returnable =
         current.returns()
             && buyer
-            && ticket.state().equals("none")
+            && ticket.state() == ResaleStatus.NONE
             && !ExternallyPaidOrders.includes(order);
-    return own && (returnable || current.transfers() || !ticket.state().equals("none"))
+    return own && (returnable || current.transfers() || ticket.state() != ResaleStatus.NONE)
         ? new TicketResale(
             ticket.state(), returnable, current.transfers(), returnable ? refund : null)
         : null;
@@ -168,7 +169,7 @@ public final class TicketAccess {
         .map(
             change ->
                 new TicketResale(
-                    change.action() == TicketAction.RESELL ? "resold" : "transferred",
+                    change.action() == TicketAction.RESELL ? ResaleStatus.RESOLD : ResaleStatus.TRANSFERRED,
                     false,
                     false,
                     null))

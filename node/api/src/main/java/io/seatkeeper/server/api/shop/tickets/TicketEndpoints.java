@@ -64,16 +64,7 @@ public final class TicketEndpoints {
 
   private ApiResponse renderPdf(Exchange exchange) {
     Tickets tickets = service.read(exchange);
-    if (!tickets.state().equals("valid")) {
-      throw Problem.of(
-              ProblemCode.TICKETS_NOT_READY,
-              tickets.state().equals("unpaid")
-                  ? "Order %s is not paid yet. Tickets will be available once payment is received."
-                      .formatted(tickets.order())
-                  : "Nothing is booked under %s any more, so there is nothing to print."
-                      .formatted(tickets.order()))
-          .toException();
-    }
+    requirePrintable(tickets);
     if (tickets.tickets().isEmpty() && tickets.transferred() != null) {
       throw Problem.of(Rejection.TICKET_TRANSFERRED, tickets.order()).toException();
     }
@@ -84,6 +75,22 @@ public final class TicketEndpoints {
             .print(tickets.tickets(), service.buyerName(exchange, tickets), isRollPaper(exchange));
     return ApiResponse.of(200, "application/pdf", paper)
         .withHeader("content-disposition", "inline; filename=\"tickets.pdf\"");
+  }
+
+  private static void requirePrintable(Tickets tickets) {
+    String reason =
+        switch (tickets.state()) {
+          case VALID -> null;
+          case UNPAID ->
+              "Order %s is not paid yet. Tickets will be available once payment is received."
+                  .formatted(tickets.order());
+          case CANCELLED ->
+              "Nothing is booked under %s any more, so there is nothing to print."
+                  .formatted(tickets.order());
+        };
+    if (reason != null) {
+      throw Problem.of(ProblemCode.TICKETS_NOT_READY, reason).toException();
+    }
   }
 
   private ApiResponse publicKey(Exchange exchange) {

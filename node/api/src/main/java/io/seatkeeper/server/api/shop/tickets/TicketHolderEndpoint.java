@@ -19,6 +19,7 @@ import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.ticketing.ticket.PhoneScans;
 import io.seatkeeper.server.ticketing.ticket.Scan;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.ResaleStatus;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketHolder;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketHolderList;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketResale;
@@ -85,10 +86,10 @@ record TicketHolderEndpoint(
           || (order.isFree() && order.state() == OrderState.CANCELLED)) {
         all.returned()
             .forEach(
-                (number, place) -> toBody(place, number, "none", null).ifPresent(cancelled::add));
+                (number, place) -> toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelled::add));
         List<TicketHolder> current = valid ? items : cancelled;
         for (HeldTicket ticket : holders.ticketsOf(home, order)) {
-          toBody(ticket.place(), ticket.number(), valid ? ticket.state() : "none", ticket)
+          toBody(ticket.place(), ticket.number(), valid ? ticket.state() : ResaleStatus.NONE, ticket)
               .ifPresent(current::add);
         }
       }
@@ -99,7 +100,7 @@ record TicketHolderEndpoint(
         int at = all.places().indexOf(place);
         int number =
             all.resold().getOrDefault(resale.corrections(), at < 0 ? 0 : all.numbers().get(at));
-        toBody(place, number, "resold", null).ifPresent(items::add);
+        toBody(place, number, ResaleStatus.RESOLD, null).ifPresent(items::add);
       }
       Set<String> listed = items.stream().map(TicketHolder::number).collect(Collectors.toSet());
       cancelled.removeIf(ticket -> listed.contains(ticket.number()));
@@ -112,7 +113,7 @@ record TicketHolderEndpoint(
      * @param held null if the ticket has left the order
      */
     private Optional<TicketHolder> toBody(
-        TicketPlace place, int number, String state, @Nullable HeldTicket held) {
+        TicketPlace place, int number, ResaleStatus state, @Nullable HeldTicket held) {
       TicketEventDetails event =
           details.computeIfAbsent(place.event(), this::findEvent).orElse(null);
       if (event == null) {

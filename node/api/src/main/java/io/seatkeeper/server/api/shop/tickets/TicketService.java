@@ -35,6 +35,7 @@ import io.seatkeeper.server.ticketing.ticket.TicketBodies.Ticket;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketPrice;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketShow;
 import io.seatkeeper.server.ticketing.ticket.TicketBodies.Tickets;
+import io.seatkeeper.server.ticketing.ticket.TicketBodies.TicketsState;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
 import io.seatkeeper.server.ticketing.ticket.TicketEligibility;
 import io.seatkeeper.server.ticketing.ticket.TicketPlace;
@@ -43,7 +44,6 @@ import io.seatkeeper.server.ticketing.ticket.TicketSigner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -87,12 +87,6 @@ public final class TicketService {
     this.directBookings = new DirectBookings(auditLog);
   }
 
-  private enum State {
-    VALID,
-    UNPAID,
-    CANCELLED
-  }
-
   /**
    * The places booked under a reference.
    *
@@ -102,7 +96,7 @@ public final class TicketService {
   private record Booking(
       EventMetadata event,
       String reference,
-      State state,
+      TicketsState state,
       @Nullable OrderView order,
       List<TicketPlace> places,
       List<HeldTicket> held) {
@@ -177,9 +171,9 @@ public final class TicketService {
     List<Ticket> tickets =
         new TicketBuilder(booking, origin, holder, paths).buildTickets(name, after);
     boolean more = name == null && booking.places.size() - MAX_TICKETS > after;
-    State state =
-        name != null && booking.state == State.VALID && !booking.hasTicket(name)
-            ? State.CANCELLED
+    TicketsState state =
+        name != null && booking.state == TicketsState.VALID && !booking.hasTicket(name)
+            ? TicketsState.CANCELLED
             : booking.state;
     int transferred =
         holder == Holder.TICKET_KEY
@@ -209,7 +203,7 @@ public final class TicketService {
         booking.reference,
         event.key(),
         findEventDetails(event, event.number()).map(TicketEventDetails::name).orElse(""),
-        state.name().toLowerCase(Locale.ROOT),
+        state,
         tickets,
         key,
         link,
@@ -262,13 +256,13 @@ public final class TicketService {
     try {
       OrderService.LoadedOrder found = orders.find(event, reference);
       OrderView order = found.order();
-      State state =
+      TicketsState state =
           TicketEligibility.hasTickets(order)
-              ? State.VALID
-              : TicketEligibility.awaitsPayment(order) ? State.UNPAID : State.CANCELLED;
+              ? TicketsState.VALID
+              : TicketEligibility.awaitsPayment(order) ? TicketsState.UNPAID : TicketsState.CANCELLED;
       if (EventDirectory.isDeleted(found.event())) {
         // Another event may have its key by now.
-        state = State.CANCELLED;
+        state = TicketsState.CANCELLED;
       }
       List<HeldTicket> held = holders.ticketsBestEffort(found.event().shard(), order);
       return new Booking(
@@ -287,7 +281,7 @@ public final class TicketService {
         throw e;
       }
       // A key is given out with tickets only.
-      State state = there.isEmpty() ? State.CANCELLED : State.VALID;
+      TicketsState state = there.isEmpty() ? TicketsState.CANCELLED : TicketsState.VALID;
       return new Booking(event, reference, state, null, there, List.of());
     }
   }
@@ -333,7 +327,7 @@ public final class TicketService {
       List<Ticket> tickets = new ArrayList<>();
       int count = 0;
       for (TicketPlace place :
-          booking.state == State.VALID ? booking.places : List.<TicketPlace>of()) {
+          booking.state == TicketsState.VALID ? booking.places : List.<TicketPlace>of()) {
         count++;
         boolean wanted =
             name == null

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.ticketing.personaldata.Buyer;
 import io.seatkeeper.server.ticketing.personaldata.BuyerMail;
+import io.seatkeeper.server.ticketing.personaldata.MailState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +54,7 @@ class MailRateLimiterTest {
         new BuyerMail(
             NotificationService.CONFIRMATION,
             1,
-            BuyerMail.SENT,
+            MailState.SENT,
             Instant.ofEpochMilli(NOW).toString(),
             "");
     for (int order = 1; order <= MailRateLimiter.MAX_PER_HOUR; order++) {
