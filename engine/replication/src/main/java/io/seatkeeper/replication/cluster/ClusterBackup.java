@@ -144,12 +144,7 @@ public final class ClusterBackup {
     createTarget(target.root());
     PeerStatus first = nodes.getFirst();
     // All nodes' logs count, because one that has just joined may lack the personal data log.
-    List<String> logs =
-        nodes.stream()
-            .flatMap(node -> node.groups().stream())
-            .map(PeerStatus.Log::group)
-            .distinct()
-            .toList();
+    List<String> logs = PeerStatus.logNames(nodes);
     Map<String, SnapshotId> snapshots = new TreeMap<>();
     for (String log : logs.reversed()) {
       snapshots.put(log, copy(peers, leaderOf(nodes, log), log, target));

@@ -90,12 +90,7 @@ record OperatorCommandRouter(Transport transport, TimeSource time) {
    */
   void removeNode(Supplier<List<PeerStatus>> statuses, String name, String successor) {
     List<PeerStatus> nodes = statuses.get();
-    List<String> logs =
-        nodes.stream()
-            .flatMap(node -> node.groups().stream())
-            .map(PeerStatus.Log::group)
-            .distinct()
-            .toList();
+    List<String> logs = PeerStatus.logNames(nodes);
     boolean answers = nodes.stream().anyMatch(node -> node.name().equals(name));
     String id = "";
     for (String log : logs) {

@@ -316,6 +316,11 @@ public record PeerStatus(
         reader.hasMore() ? Profile.read(reader) : null);
   }
 
+  /** The logs that any of the nodes has, in the order in which the nodes report them. */
+  static List<String> logNames(List<PeerStatus> nodes) {
+    return nodes.stream().flatMap(node -> node.groups.stream()).map(Log::group).distinct().toList();
+  }
+
   private static ReplicaRole readRole(PeerReader reader) {
     String word = reader.text();
     return Stream.of(ReplicaRole.values())

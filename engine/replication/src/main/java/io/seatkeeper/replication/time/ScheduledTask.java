@@ -116,7 +116,7 @@ public final class ScheduledTask implements AutoCloseable {
   }
 
   /** The type and stack trace only: a message may contain a buyer's name or address. */
-  private static Exception withoutMessage(RuntimeException failure) {
+  public static Exception withoutMessage(RuntimeException failure) {
     Exception logged = new Exception(failure.getClass().getName());
     logged.setStackTrace(failure.getStackTrace());
     return logged;

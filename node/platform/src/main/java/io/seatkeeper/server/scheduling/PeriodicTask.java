@@ -70,14 +70,7 @@ public final class PeriodicTask {
     } catch (ShardException | ProblemException e) {
       LOG.debug("Task {} failed; will retry: {}", name, e.getMessage());
     } catch (RuntimeException e) {
-      LOG.warn("Task {} failed; will retry", name, withoutMessage(e));
+      LOG.warn("Task {} failed; will retry", name, ScheduledTask.withoutMessage(e));
     }
-  }
-
-  /** Keeps only the type and stack trace: the message may contain a buyer's personal data. */
-  private static Exception withoutMessage(RuntimeException failure) {
-    Exception redacted = new Exception(failure.getClass().getName());
-    redacted.setStackTrace(failure.getStackTrace());
-    return redacted;
   }
 }

@@ -75,10 +75,6 @@ public final class TicketTexts {
     };
   }
 
-  public String ticket() {
-    return text("ticket.ticket");
-  }
-
   public String testNotice() {
     return text("ticket.test");
   }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.personaldata;
 
 import io.avaje.jsonb.Json;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +69,13 @@ public record Buyer(
         null);
   }
 
+  /** A person whom staff or a buyer has named for a paid order, and who needs no verification. */
+  public static Buyer ofPaidOrder(
+      String event, String order, String name, String mail, String language) {
+    return new Buyer(
+        event, order, name, mail, language, true, List.of(), false, null, null, null, null);
+  }
+
   public CheckoutRecord checkoutOrNone() {
     return checkout == null ? CheckoutRecord.NONE : checkout;
   }
@@ -95,19 +103,11 @@ public record Buyer(
   Buyer withMailResult(BuyerMail other, @Nullable NotifiedState news) {
     List<BuyerMail> others =
         mails.stream().filter(each -> !each.kind().equals(other.kind())).toList();
-    return new Buyer(
-        event,
-        order,
-        name,
-        mail,
-        language,
-        bought,
-        Stream.concat(others.stream(), Stream.of(other)).toList(),
-        unconfirmed,
-        notifiedAfter(other, news),
-        checkout,
-        network,
-        generation);
+    return copyWith(
+        copy -> {
+          copy.mails = Stream.concat(others.stream(), Stream.of(other)).toList();
+          copy.told = notifiedAfter(other, news);
+        });
   }
 
   private @Nullable NotifiedState notifiedAfter(BuyerMail sent, @Nullable NotifiedState news) {
@@ -123,107 +123,39 @@ public record Buyer(
   /** A copy without some emails, and with the given notified state. */
   Buyer withoutMails(List<BuyerMail> gone, @Nullable NotifiedState known) {
     List<BuyerMail> left = mails.stream().filter(each -> !gone.contains(each)).toList();
-    return new Buyer(
-        event,
-        order,
-        name,
-        mail,
-        language,
-        bought,
-        left,
-        unconfirmed,
-        known,
-        checkout,
-        network,
-        generation);
+    return copyWith(
+        copy -> {
+          copy.mails = left;
+          copy.told = known;
+        });
   }
 
   public Buyer withEvent(String other) {
-    return new Buyer(
-        other,
-        order,
-        name,
-        mail,
-        language,
-        bought,
-        mails,
-        unconfirmed,
-        told,
-        checkout,
-        network,
-        generation);
+    return copyWith(copy -> copy.event = other);
   }
 
   public Buyer withContact(String otherName, String otherMail) {
-    return copyWith(otherName, otherMail, language);
+    return copyWith(
+        copy -> {
+          copy.name = otherName;
+          copy.mail = otherMail;
+        });
   }
 
   public Buyer withLanguage(String otherLanguage) {
-    return copyWith(name, mail, otherLanguage);
-  }
-
-  private Buyer copyWith(String otherName, String otherMail, String otherLanguage) {
-    return new Buyer(
-        event,
-        order,
-        otherName,
-        otherMail,
-        otherLanguage,
-        bought,
-        mails,
-        unconfirmed,
-        told,
-        checkout,
-        network,
-        generation);
+    return copyWith(copy -> copy.language = otherLanguage);
   }
 
   public Buyer withMails(List<BuyerMail> others) {
-    return new Buyer(
-        event,
-        order,
-        name,
-        mail,
-        language,
-        bought,
-        others,
-        unconfirmed,
-        told,
-        checkout,
-        network,
-        generation);
+    return copyWith(copy -> copy.mails = others);
   }
 
   public Buyer asPaid() {
-    return new Buyer(
-        event,
-        order,
-        name,
-        mail,
-        language,
-        true,
-        mails,
-        unconfirmed,
-        told,
-        checkout,
-        network,
-        generation);
+    return copyWith(copy -> copy.bought = true);
   }
 
   public Buyer asConfirmed() {
-    return new Buyer(
-        event,
-        order,
-        name,
-        mail,
-        language,
-        bought,
-        mails,
-        false,
-        told,
-        checkout,
-        network,
-        generation);
+    return copyWith(copy -> copy.unconfirmed = false);
   }
 
   public int linkGeneration() {
@@ -231,18 +163,36 @@ public record Buyer(
   }
 
   public Buyer withGeneration(int other) {
+    return copyWith(copy -> copy.generation = other == 0 ? null : other);
+  }
+
+  private Buyer copyWith(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    change.accept(copy);
     return new Buyer(
-        event,
+        copy.event,
         order,
-        name,
-        mail,
-        language,
-        bought,
-        mails,
-        unconfirmed,
-        told,
+        copy.name,
+        copy.mail,
+        copy.language,
+        copy.bought,
+        copy.mails,
+        copy.unconfirmed,
+        copy.told,
         checkout,
         network,
-        other == 0 ? null : other);
+        copy.generation);
+  }
+
+  private final class Builder {
+    String event = event();
+    String name = name();
+    String mail = mail();
+    String language = language();
+    boolean bought = bought();
+    List<BuyerMail> mails = mails();
+    boolean unconfirmed = unconfirmed();
+    @Nullable NotifiedState told = told();
+    @Nullable Integer generation = generation();
   }
 }

@@ -57,18 +57,12 @@ public final class ReceiptRecipientStore {
     /** The recipient as a stand-in, for an order without a stored buyer. */
     PersonalDataStore.StoredBuyer asBuyer() {
       Buyer buyer =
-          new Buyer(
+          Buyer.ofPaidOrder(
               recipient.event,
               recipient.order,
               recipient.name,
               recipient.mail,
-              "",
-              true,
-              List.of(),
-              false,
-              null,
-              null,
-              null);
+              "");
       return new PersonalDataStore.StoredBuyer(group, 0, endsWallMillis, buyer);
     }
   }

@@ -134,18 +134,12 @@ public final class TicketRecipientStore {
           group,
           0,
           endsWallMillis,
-          new Buyer(
+          Buyer.ofPaidOrder(
               recipient.event,
               recipient.reference,
               recipient.nameOrEmpty(),
               recipient.mail,
-              recipient.language,
-              true,
-              List.of(),
-              false,
-              null,
-              null,
-              null));
+              recipient.language));
     }
 
     private String key() {

@@ -81,10 +81,10 @@ public record Scan(
   }
 
   void write(ByteBuffer bytes) {
-    writeUnsigned(bytes, object, 3);
-    writeUnsigned(bytes, ordinal, 2);
-    writeUnsigned(bytes, order, 5);
-    writeUnsigned(bytes, seconds, 4);
+    TicketCode.writeUnsigned(bytes, object, 3);
+    TicketCode.writeUnsigned(bytes, ordinal, 2);
+    TicketCode.writeUnsigned(bytes, order, 5);
+    TicketCode.writeUnsigned(bytes, seconds, 4);
     bytes.put((byte) (step.number | (byHand ? BY_HAND : 0) | (clockSuspect ? UNSURE : 0)));
   }
 
@@ -93,11 +93,5 @@ public record Scan(
     ByteBuffer bytes = ByteBuffer.allocate(BYTES);
     write(bytes);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
-  }
-
-  private static void writeUnsigned(ByteBuffer bytes, long value, int count) {
-    for (int at = count - 1; at >= 0; at--) {
-      bytes.put((byte) (value >>> (at * Byte.SIZE)));
-    }
   }
 }

@@ -134,7 +134,7 @@ public record TicketCode(
     }
   }
 
-  private static void writeUnsigned(ByteBuffer buffer, long value, int bytes) {
+  static void writeUnsigned(ByteBuffer buffer, long value, int bytes) {
     for (int at = bytes - 1; at >= 0; at--) {
       buffer.put((byte) (value >>> (at * Byte.SIZE)));
     }

@@ -229,18 +229,13 @@ final class GuestBooker {
         metadata.group(),
         PersonalDataChange.ANY_REVISION,
         retention.endWallMillis(metadata.workspace(), metadata.key(), true),
-        new Buyer(
+        Buyer.ofPaidOrder(
             metadata.key(),
             listed.naming().reference(),
             party.name(),
             party.mail(),
-            party.language().isEmpty() ? options.language : party.language(),
-            true,
-            before,
-            false,
-            null,
-            null,
-            null));
+            party.language().isEmpty() ? options.language : party.language())
+            .withMails(before));
   }
 
   /**

@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.admin.staff;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.server.auth.StaffGrants;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,104 +70,77 @@ record StaffAccount(
   }
 
   StaffAccount withGrant(String newRole, int newGeneration, @Nullable String session) {
-    return new StaffAccount(
-        id,
-        name,
-        login,
-        language,
-        newRole,
-        newGeneration,
-        password,
-        link,
-        secondFactor,
-        session,
-        changedMillis,
-        recovered);
+    return copyWith(
+        copy -> {
+          copy.role = newRole;
+          copy.generation = newGeneration;
+          copy.keptSession = session;
+        });
   }
 
   /** A new password ends the account's sessions and its link. */
   StaffAccount withPassword(String hash) {
-    return new StaffAccount(
-        id,
-        name,
-        login,
-        language,
-        role,
-        generation + 1,
-        hash,
-        null,
-        secondFactor,
-        null,
-        changedMillis,
-        false);
+    return copyWith(
+        copy -> {
+          copy.generation = generation + 1;
+          copy.password = hash;
+          copy.link = null;
+          copy.keptSession = null;
+          copy.recovered = false;
+        });
   }
 
   StaffAccount withLink(@Nullable Link other) {
-    return new StaffAccount(
-        id,
-        name,
-        login,
-        language,
-        role,
-        generation,
-        password,
-        other,
-        secondFactor,
-        keptSession,
-        changedMillis,
-        recovered);
+    return copyWith(copy -> copy.link = other);
   }
 
   StaffAccount withSecondFactor(SecondFactor other) {
-    return new StaffAccount(
-        id,
-        name,
-        login,
-        language,
-        role,
-        generation,
-        password,
-        link,
-        other,
-        keptSession,
-        changedMillis,
-        recovered && other.enabled());
+    return copyWith(
+        copy -> {
+          copy.secondFactor = other;
+          copy.recovered = recovered && other.enabled();
+        });
   }
 
   StaffAccount withRecovered(boolean other) {
-    return new StaffAccount(
-        id,
-        name,
-        login,
-        language,
-        role,
-        generation,
-        password,
-        link,
-        secondFactor,
-        keptSession,
-        changedMillis,
-        other);
+    return copyWith(copy -> copy.recovered = other);
   }
 
   StaffAccount withChangeTime(long wallMillis) {
-    return new StaffAccount(
-        id,
-        name,
-        login,
-        language,
-        role,
-        generation,
-        password,
-        link,
-        secondFactor,
-        keptSession,
-        wallMillis,
-        recovered);
+    return copyWith(copy -> copy.changedMillis = wallMillis);
   }
 
   @Override
   public String toString() {
     return "staff account " + id;
+  }
+
+  private StaffAccount copyWith(Consumer<Builder> change) {
+    Builder copy = new Builder();
+    change.accept(copy);
+    return new StaffAccount(
+        id,
+        name,
+        login,
+        language,
+        copy.role,
+        copy.generation,
+        copy.password,
+        copy.link,
+        copy.secondFactor,
+        copy.keptSession,
+        copy.changedMillis,
+        copy.recovered);
+  }
+
+  private final class Builder {
+    String role = role();
+    int generation = generation();
+    String password = password();
+    @Nullable Link link = link();
+    SecondFactor secondFactor = secondFactor();
+    @Nullable String keptSession = keptSession();
+    long changedMillis = changedMillis();
+    boolean recovered = recovered();
   }
 }

@@ -9,7 +9,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
-import io.seatkeeper.server.api.inventory.seats.SeatResponses.AllotmentState;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.AreaShares;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.BlockedShare;
 import io.seatkeeper.server.api.inventory.seats.SeatResponses.Plan;
@@ -54,7 +53,7 @@ public final class SeatAllocationEndpoint {
       addToGroup(channels, event.channel(object), label);
       addToGroup(blocks, event.blockReason(object), label);
       if (venue.areaOf(object) >= 0 && venue.spotOf(object) >= 0) {
-        areas.add(new AreaShares(label, allotments(event, object)));
+        areas.add(new AreaShares(label, SeatDetailsEndpoints.allotments(event, object)));
       }
     }
     return new Plan(
@@ -66,13 +65,6 @@ public final class SeatAllocationEndpoint {
             .map(entry -> new BlockedShare(entry.getKey(), entry.getValue()))
             .toList(),
         areas);
-  }
-
-  private static List<AllotmentState> allotments(EventView event, int object) {
-    return event.allotments(object).stream()
-        .map(
-            part -> new AllotmentState(part.channel(), part.capacity(), part.held(), part.booked()))
-        .toList();
   }
 
   private static void addToGroup(Map<String, List<String>> groups, String name, String label) {

@@ -106,7 +106,7 @@ public final class SeatDetailsEndpoints {
     return new AreaState(capacity, held, booked, capacity - held - booked);
   }
 
-  private static List<AllotmentState> allotments(EventView event, int object) {
+  static List<AllotmentState> allotments(EventView event, int object) {
     return event.allotments(object).stream()
         .map(
             part -> new AllotmentState(part.channel(), part.capacity(), part.held(), part.booked()))

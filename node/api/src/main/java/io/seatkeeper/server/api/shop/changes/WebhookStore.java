@@ -27,7 +27,6 @@ import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
 import io.seatkeeper.server.problem.Problem;
 import io.seatkeeper.server.problem.ProblemCode;
-import io.seatkeeper.server.problem.ProblemException;
 import io.seatkeeper.server.webhook.WebhookClient;
 import io.seatkeeper.server.webhook.WebhookSecret;
 import java.util.List;
@@ -214,13 +213,10 @@ public final class WebhookStore {
       if (kept.revision() == 0 || next.equals(kept.record())) {
         return;
       }
-      try {
-        progress.store(hook.workspace(), hook.name(), kept.revision(), next);
+      if (OrderOperations.tryRun(
+          () -> progress.store(hook.workspace(), hook.name(), kept.revision(), next),
+          Rejection.PAPER_CHANGED)) {
         return;
-      } catch (ProblemException rejected) {
-        if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
-          throw rejected;
-        }
       }
     }
   }

@@ -195,12 +195,8 @@ public final class TillStore {
   Till open(String workspace, String id, NewTill wanted) throws InterruptedException {
     KeptTill till =
         new KeptTill(wanted.name(), wanted.currency(), wanted.change(), now(), null, 0, null);
-    try {
-      tills.store(workspace, id, 0, till);
-    } catch (ProblemException rejected) {
-      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
-        throw rejected;
-      }
+    if (!OrderOperations.tryRun(
+        () -> tills.store(workspace, id, 0, till), Rejection.PAPER_CHANGED)) {
       till = tills.get(workspace, id).record();
     }
     return toBody(id, till, Objects.requireNonNullElse(till.sums(), TillSums.NONE));
@@ -249,12 +245,8 @@ public final class TillStore {
   void claimOrder(String workspace, String order, String till, Way way)
       throws InterruptedException {
     Collected wanted = new Collected(till, way.apiName());
-    try {
-      collected.store(workspace, order, 0, wanted);
-    } catch (ProblemException rejected) {
-      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
-        throw rejected;
-      }
+    if (!OrderOperations.tryRun(
+        () -> collected.store(workspace, order, 0, wanted), Rejection.PAPER_CHANGED)) {
       Versioned<Collected> first = collected.get(workspace, order);
       if (!first.record().till().equals(till)) {
         throw Problem.of(
