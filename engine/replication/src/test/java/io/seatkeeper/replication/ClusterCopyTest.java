@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.core.command.Bytes;
-import io.seatkeeper.core.command.ChannelAccess;
 import io.seatkeeper.core.command.Command.BeginMove;
-import io.seatkeeper.core.command.Command.BookObjects;
 import io.seatkeeper.core.command.Command.PlaceGroup;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.AuditReader.AuditQuery;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
 import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.cluster.ClusterBackup;
@@ -55,18 +51,18 @@ final class ClusterCopyTest {
       int behind = (cluster.leader("main") + 1) % 3;
       cluster.stop(behind);
       int leader = cluster.leader("main");
-      sell(cluster.node(leader), event, 0, 100);
+      Sale.sell(cluster.node(leader), event, 0, 100);
       fillLog(cluster.node(leader));
-      sell(cluster.node(leader), event, 100, 200);
+      Sale.sell(cluster.node(leader), event, 100, 200);
 
       Node caughtUp = cluster.start(behind);
 
       assertThat(caughtUp.shard().status().snapshotIndex()).isGreaterThan(100);
       cluster.settled("main", ShardView::stateHash);
       // What was applied is written into the trail a moment later.
-      Nodes.await("its trail is whole", () -> trail(caughtUp, event).size() == 201);
-      assertThat(trail(caughtUp, event)).isEqualTo(trail(cluster.node(leader), event));
-      sell(caughtUp, event, 200, 210);
+      Nodes.await("its trail is whole", () -> Sale.trail(caughtUp, event).size() == 201);
+      assertThat(Sale.trail(caughtUp, event)).isEqualTo(Sale.trail(cluster.node(leader), event));
+      Sale.sell(caughtUp, event, 200, 210);
       cluster.settled("main", ShardView::stateHash);
       assertThat(cluster.broken()).isEmpty();
     }
@@ -81,29 +77,29 @@ final class ClusterCopyTest {
     CausalToken before;
     try (Cluster cluster = Cluster.stableOfSeats(root.resolve("old"), 1, 20)) {
       event = Hall.putOnSale(cluster.node(0), SEATS);
-      sell(cluster.node(0), event, 0, 50);
+      Sale.sell(cluster.node(0), event, 0, 50);
       try (ClusterSetup setup = new ClusterSetup(cluster.config(0))) {
         setup.backup(backup);
       }
       content = cluster.node(0).shard().read(ShardView::contentHash);
-      trail = trail(cluster.node(0), event);
+      trail = Sale.trail(cluster.node(0), event);
       before = cluster.node(0).shard().status().token();
     }
 
     try (Cluster restored = Cluster.restored(root.resolve("new"), 2, backup)) {
       Node node = restored.node(0);
       assertThat(node.shard().<Long>read(ShardView::contentHash)).isEqualTo(content);
-      assertThat(trail(node, event)).isEqualTo(trail);
+      assertThat(Sale.trail(node, event)).isEqualTo(trail);
       assertThat(node.shard().await(before, Duration.ZERO))
           .as("a token of the old history")
           .failsWithin(Duration.ofSeconds(60))
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(CausalTokenException.class);
-      sell(node, event, 50, 60);
+      Sale.sell(node, event, 50, 60);
       restored.join(1);
-      sell(restored.node(1), event, 60, 70);
+      Sale.sell(restored.node(1), event, 60, 70);
       restored.settled("main", ShardView::stateHash);
-      assertThat(trail(restored.node(1), event)).hasSize(71);
+      assertThat(Sale.trail(restored.node(1), event)).hasSize(71);
       assertThat(restored.broken()).isEmpty();
     }
   }
@@ -229,21 +225,5 @@ final class ClusterCopyTest {
           new StoreChartChunk("arena", "large", upload, 0, 2, Bytes.copyOf(new byte[500_000]));
       Nodes.submit(node, new Request(piece, new RequestKey(upload, 8, 8, 8)));
     }
-  }
-
-  private static void sell(Node node, int event, int from, int to) {
-    for (int seat = from; seat < to; seat++) {
-      Request request =
-          new Request(
-              new BookObjects(
-                  0, "o" + seat, "", List.of(Selection.of(event, seat)), ChannelAccess.EVERY),
-              new RequestKey(seat, 7, 7, 7));
-      Reply reply = Nodes.submit(node, request);
-      Nodes.get(node.shard().await(reply.token(), Duration.ofSeconds(10)));
-    }
-  }
-
-  private static List<AuditRecord> trail(Node node, int event) {
-    return node.shard().audit().read(AuditQuery.afterIndex(event, 0, 1_000)).records();
   }
 }

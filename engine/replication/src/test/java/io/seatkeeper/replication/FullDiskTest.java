@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -45,18 +45,13 @@ class FullDiskTest {
   @TempDir Path temporary;
 
   private final List<String> lines = new CopyOnWriteArrayList<>();
-  private TinyDisk disk;
+  @AutoClose private TinyDisk disk;
   private Path data;
 
   @BeforeEach
   void mount() throws IOException {
     disk = TinyDisk.mount(temporary.resolve("disk"), DISK);
     data = disk.path().resolve("data");
-  }
-
-  @AfterEach
-  void unmount() {
-    disk.close();
   }
 
   /** Whose write is the first that finds no room. */

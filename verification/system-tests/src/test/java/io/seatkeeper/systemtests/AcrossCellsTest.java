@@ -13,8 +13,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +33,7 @@ class AcrossCellsTest {
   private static final String PAID = "{\"payment\":\"p1\"}";
   private static final String COUNTED = "{\"counted\":0}";
 
-  private TwoCells cells;
+  @AutoClose private TwoCells cells;
   private TestServer eu;
   private TestServer us;
   private TestShop east;
@@ -57,11 +57,6 @@ class AcrossCellsTest {
   @AfterEach
   void heal() {
     cells.heal();
-  }
-
-  @AfterAll
-  void stop() {
-    cells.close();
   }
 
   private String openTill() {

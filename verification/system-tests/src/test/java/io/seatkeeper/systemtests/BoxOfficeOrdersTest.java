@@ -52,18 +52,7 @@ class BoxOfficeOrdersTest {
     clerk.find("#add-category").selectOption(new SelectOption().setLabel(SmallHall.FLOOR));
     clerk.awaitText("1 seat selected");
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
-    clerk
-        .page()
-        .route(
-            "**/bookings",
-            route -> {
-              if (losses.getAndDecrement() > 0) {
-                route.fetch();
-                route.abort();
-              } else {
-                route.resume();
-              }
-            });
+    PageVisitor.loseResponses(clerk.page(), "**/bookings", losses);
     clerk.click("#sell");
     clerk.awaitText("The server cannot be reached.");
 

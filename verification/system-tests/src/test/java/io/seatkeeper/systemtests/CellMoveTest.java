@@ -37,7 +37,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CellMoveTest {
   private static final GeneratedVenue VENUE = new GeneratedVenue(50, 100, 0, 0, 0);
 
-  private TwoCells cells;
+  @AutoClose private TwoCells cells;
   private TestServer eu;
   private TestServer us;
 
@@ -64,11 +64,6 @@ class CellMoveTest {
     cells = new TwoCells(folder, 2, null);
     eu = cells.eu;
     us = cells.us;
-  }
-
-  @AfterAll
-  void stop() {
-    cells.close();
   }
 
   @Test

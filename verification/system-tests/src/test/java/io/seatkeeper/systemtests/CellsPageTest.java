@@ -7,7 +7,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -17,17 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class CellsPageTest {
   @Started private static Browser browser;
-  private static TwoCells cells;
+  @AutoClose private static TwoCells cells;
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     cells = new TwoCells(folder, 1, null);
     TwoCells.open(cells.us, "west", "america");
-  }
-
-  @AfterAll
-  static void stop() {
-    cells.close();
   }
 
   @Test

@@ -39,7 +39,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
 class CellsTest {
-  private TwoCells cells;
+  @AutoClose private TwoCells cells;
   private TestServer eu;
   private TestServer us;
 
@@ -63,11 +63,6 @@ class CellsTest {
     cells = new TwoCells(folder, 2, TestCertificates.in(folder.resolve("tls")));
     eu = cells.eu;
     us = cells.us;
-  }
-
-  @AfterAll
-  void stop() {
-    cells.close();
   }
 
   @Test

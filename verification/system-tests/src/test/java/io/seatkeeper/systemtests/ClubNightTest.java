@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.options.FilePayload;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.systemtests.PageVisitor.Look;
@@ -41,18 +40,14 @@ class ClubNightTest {
 
   @Test
   void shouldRunAGigFromTheFirstStartToTheDoor() throws IOException {
-    int port = FreePort.any();
-    String pages = "http://localhost:" + port;
     try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
+        TestServer server = smtp.browsableServerIn(folder);
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch();
         BoxOfficeClerk promoter =
-            new BoxOfficeClerk(browser, Look.LIGHT, pages, server.secretKey());
-        BoxOfficeClerk volunteer = new BoxOfficeClerk(browser, Look.PHONE, pages, "")) {
-      createGig(promoter, pages, server.secretKey());
+            new BoxOfficeClerk(browser, Look.LIGHT, server.pages(), server.secretKey());
+        BoxOfficeClerk volunteer = new BoxOfficeClerk(browser, Look.PHONE, server.pages(), "")) {
+      createGig(promoter, server.pages(), server.secretKey());
       System.out.println("From the first start to a gig with three tiers: " + clicks + " clicks");
       assertThat(clicks).isLessThanOrEqualTo(25);
 
@@ -62,7 +57,7 @@ class ClubNightTest {
           {"name":"Basement Club Ltd","terms":"https://club.example/terms","privacy":"https://club.example/privacy","contact":"help@club.example"}\
           """);
       askForConsentAndAnAnswer(promoter);
-      buy(browser, pages);
+      buy(browser, server.pages());
       TestMailServer.Received tickets = mail(browser, smtp, FAN, "Your tickets");
       assertThat(tickets.text("text/plain")).contains("Early bird", "Total paid: US$8.00");
       sendMessage(promoter);

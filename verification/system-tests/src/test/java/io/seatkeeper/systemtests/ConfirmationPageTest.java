@@ -4,7 +4,6 @@ import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestServer;
@@ -36,11 +35,9 @@ class ConfirmationPageTest {
 
   @BeforeAll
   static void start() {
-    int port = FreePort.any();
-    pages = "http://localhost:" + port;
     smtp = TestMailServer.open();
-    server =
-        TestServer.start(TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
+    server = smtp.browsableServerIn(folder);
+    pages = server.pages();
   }
 
   private static void put(TestShop shop, String path, String json) {

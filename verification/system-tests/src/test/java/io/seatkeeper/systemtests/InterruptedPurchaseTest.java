@@ -94,18 +94,7 @@ class InterruptedPurchaseTest {
       buyer.clickSeat("S-C-1");
       buyer.click("#hold");
       buyer.find("#checkout").waitFor();
-      buyer
-          .page()
-          .route(
-              "**/orders",
-              route -> {
-                if (losses.getAndDecrement() > 0) {
-                  route.fetch();
-                  route.abort();
-                } else {
-                  route.resume();
-                }
-              });
+      PageVisitor.loseResponses(buyer.page(), "**/orders", losses);
       buyer.click("#checkout");
       buyer.awaitText("Press Check out again");
       assertThat(buyer.page().getByLabel("Ticket type for Section S, row C, seat 1").isDisabled())

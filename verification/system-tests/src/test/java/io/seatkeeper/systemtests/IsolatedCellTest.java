@@ -21,8 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("integration")
 class IsolatedCellTest {
-  private TwoCells cells;
+  @AutoClose private TwoCells cells;
 
   @BeforeAll
   void start(@TempDir Path folder) throws IOException {
@@ -46,11 +46,6 @@ class IsolatedCellTest {
   @AfterEach
   void heal() {
     cells.heal();
-  }
-
-  @AfterAll
-  void stop() {
-    cells.close();
   }
 
   @Test

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
@@ -29,14 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("slow")
 class JourneyOfThreeDatesTest {
-  private static final String PRICES =
-      """
-      {"currency":"EUR","feePerTicket":0,"feePerOrder":0,
-       "ticketTypes":[{"key":"adult","name":"Adult"}],
-       "prices":[{"category":"1","ticketType":"adult","amount":6500},
-        {"category":"2","ticketType":"adult","amount":4000}]}
-      """;
-
   private static final String FIRST = "run";
   private static final String SECOND = "run.2099-03-06";
   private static final String THIRD = "run.2099-03-07";
@@ -52,12 +44,10 @@ class JourneyOfThreeDatesTest {
 
   @BeforeEach
   void open() {
-    int port = FreePort.any();
-    pages = "http://localhost:" + port;
-    server =
-        TestServer.start(TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
+    server = smtp.browsableServerIn(folder);
+    pages = server.pages();
     server.createEvent(FIRST);
-    put("/v1/events/run/prices", PRICES);
+    put("/v1/events/run/prices", TestShop.ADULT_PRICES);
     put("/v1/events/run/show", show("2099-03-05"));
     String dates =
         "{\"dates\":[{\"startsAt\":\"2099-03-06T19:30:00Z\"},{\"startsAt\":\"2099-03-07T19:30:00Z\"}],"

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Response;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestServer;
+import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
 import io.seatkeeper.testsupport.Started;
@@ -23,14 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Buyers say a mail address, and find their orders by it when they have lost the link. */
 @Tag("slow")
 class LostOrderPageTest {
-  private static final String PRICES =
-      """
-      {"currency":"EUR","feePerTicket":0,"feePerOrder":0,
-       "ticketTypes":[{"key":"adult","name":"Adult"}],
-       "prices":[{"category":"1","ticketType":"adult","amount":6500},
-        {"category":"2","ticketType":"adult","amount":4000}]}
-      """;
-
   @TempDir private static Path folder;
 
   @Started("open")
@@ -42,16 +34,14 @@ class LostOrderPageTest {
 
   @BeforeAll
   static void start() {
-    int port = FreePort.any();
-    pages = "http://localhost:" + port;
-    server =
-        TestServer.start(TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
+    server = smtp.browsableServerIn(folder);
+    pages = server.pages();
   }
 
   private static PageVisitor atTheTill(String event, Look look) {
     server.createEvent(event);
     String prices = "/v1/events/" + event + "/prices";
-    assertThat(server.put(prices, PRICES).status()).isEqualTo(200);
+    assertThat(server.put(prices, TestShop.ADULT_PRICES).status()).isEqualTo(200);
     PageVisitor buyer = new PageVisitor(browser, look);
     buyer.page().navigate(pages + "/e/" + event);
     buyer.click("#best");

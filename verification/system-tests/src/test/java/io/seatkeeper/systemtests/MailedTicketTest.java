@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
@@ -13,7 +12,7 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Accessibility;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,6 +21,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,110 +30,70 @@ import org.junit.jupiter.api.io.TempDir;
 /** Somebody buys with an address, reads the mail, and opens its link. */
 @Tag("slow")
 class MailedTicketTest {
-  private static final String PRICES =
-      """
-      {"currency":"EUR","feePerTicket":0,"feePerOrder":0,
-       "ticketTypes":[{"key":"adult","name":"Adult"}],
-       "prices":[{"category":"1","ticketType":"adult","amount":6500},
-        {"category":"2","ticketType":"adult","amount":4000}]}
-      """;
+  @Started private static Browser browser;
 
-  @TempDir private Path folder;
+  @Started("open")
+  private TestMailServer smtp;
+
+  @AutoClose private TestServer server;
+  private String pages;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    server = smtp.browsableServerIn(folder);
+    pages = server.pages();
+  }
 
   @Test
   void shouldOpenTheTicketFromTheMail() throws IOException {
-    int port = FreePort.any();
-    String pages = "http://localhost:" + port;
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch()) {
-      server.createEvent("gala");
-      String prices = "/v1/events/gala/prices";
-      assertThat(server.put(prices, PRICES).status()).isEqualTo(200);
-      try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
-        buyer.page().navigate(pages + "/e/gala?lang=fr");
-        buyer.click("#best");
-        buyer.click("#checkout");
-        buyer.find("#buyer-mail").fill("ada@example.org");
-        buyer.click("#pay");
-        buyer.find("a.order").waitFor();
-      }
+    server.createEvent("gala");
+    String prices = "/v1/events/gala/prices";
+    assertThat(server.put(prices, TestShop.ADULT_PRICES).status()).isEqualTo(200);
+    buyAsAda("/e/gala?lang=fr");
 
-      Until.holds("the mail has come", () -> smtp.emails().size() == 1);
-      Received mail = smtp.emails().getFirst();
-      assertThat(mail.subject()).isEqualTo("Vos billets : Show");
-      String link = linkIn(mail.text("text/plain"), pages + "/o/");
-      try (PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
-        reader.page().navigate(link);
-        Locator code = reader.find("ticket-card figure").first();
-        code.waitFor();
-        byte[] picture = code.screenshot();
-        List<String> shown = ParsedPdf.codes(ImageIO.read(new ByteArrayInputStream(picture)));
+    Until.holds("the mail has come", () -> smtp.emails().size() == 1);
+    Received mail = smtp.emails().getFirst();
+    assertThat(mail.subject()).isEqualTo("Vos billets : Show");
+    String link = linkIn(mail.text("text/plain"), pages + "/o/");
+    try (PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
+      reader.page().navigate(link);
+      Locator code = reader.find("ticket-card figure").first();
+      code.waitFor();
+      byte[] picture = code.screenshot();
+      List<String> shown = ParsedPdf.codes(ImageIO.read(new ByteArrayInputStream(picture)));
 
-        assertThat(shown).containsExactly(mail.pdf().codes().getFirst());
-      }
+      assertThat(shown).containsExactly(mail.pdf().codes().getFirst());
     }
   }
 
   @Test
   void shouldSendFreeTicketsOnceTheButtonBehindTheMailIsPressed() {
-    int port = FreePort.any();
-    String pages = "http://localhost:" + port;
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch()) {
-      server.createEvent("gala");
-      String prices = PRICES.replace("6500", "0").replace("4000", "0");
-      assertThat(server.put("/v1/events/gala/prices", prices).status()).isEqualTo(200);
-      try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
-        buyer.page().navigate(pages + "/e/gala");
-        buyer.click("#best");
-        buyer.click("#checkout");
-        buyer.find("#buyer-mail").fill("ada@example.org");
-        buyer.click("#pay");
-        buyer.find("a.order").waitFor();
-      }
-      Until.holds("the question has come", () -> smtp.emails().size() == 1);
-      String link = linkIn(smtp.emails().getFirst().text("text/plain"), pages + "/o/");
+    server.createEvent("gala");
+    String prices = TestShop.ADULT_PRICES.replace("6500", "0").replace("4000", "0");
+    assertThat(server.put("/v1/events/gala/prices", prices).status()).isEqualTo(200);
+    buyAsAda("/e/gala");
+    Until.holds("the question has come", () -> smtp.emails().size() == 1);
+    String link = linkIn(smtp.emails().getFirst().text("text/plain"), pages + "/o/");
 
-      try (PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
-        reader.page().navigate(link);
-        reader.find("ticket-card figure").first().waitFor();
-        Accessibility.assertAccessible(reader.page(), "a question about the address");
-        reader.click("#confirm-mail");
-        reader.awaitText("Your tickets are on their way to you by email.");
-      }
-
-      Until.holds("the tickets have come", () -> smtp.emails().size() == 2);
-      assertThat(smtp.emails().getLast().subject()).isEqualTo("Your tickets: Show");
+    try (PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
+      reader.page().navigate(link);
+      reader.find("ticket-card figure").first().waitFor();
+      Accessibility.assertAccessible(reader.page(), "a question about the address");
+      reader.click("#confirm-mail");
+      reader.awaitText("Your tickets are on their way to you by email.");
     }
+
+    Until.holds("the tickets have come", () -> smtp.emails().size() == 2);
+    assertThat(smtp.emails().getLast().subject()).isEqualTo("Your tickets: Show");
   }
 
   @Test
   void shouldScanOldAndNewTicketsAfterTheOwnerRotatesTheKey() throws IOException {
-    int port = FreePort.any();
-    String pages = "http://localhost:" + port;
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch();
-        BoxOfficeClerk owner = new BoxOfficeClerk(browser, Look.DARK, pages, server.secretKey())) {
+    try (BoxOfficeClerk owner = new BoxOfficeClerk(browser, Look.DARK, pages, server.secretKey())) {
       TestResale gala = TestResale.open(server, "gala", 2);
       gala.sell("ada@example.org", "A-1");
       Received before = smtp.awaitEmail("ada@example.org", 1);
-      Object door =
-          server
-              .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}")
-              .json("link");
-      try (DoorPhone phone = new DoorPhone(browser, pages + door)) {
+        try (DoorPhone phone = openDoor()) {
         phone.awaitExpected(1);
 
         owner.logIn().go("keys").click("#rotate");
@@ -155,15 +116,7 @@ class MailedTicketTest {
 
   @Test
   void shouldReplaceTheLinkAndTheCodeOfAMistypedAddress() throws IOException {
-    int port = FreePort.any();
-    String pages = "http://localhost:" + port;
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch();
-        PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
+    try (PageVisitor reader = new PageVisitor(browser, Look.PHONE)) {
       TestResale gala = TestResale.open(server, "gala", 1);
       TestShop.Opened order = gala.sell("stranger@example.org", "A-1");
       Received first = smtp.awaitEmail("stranger@example.org", 1);
@@ -188,11 +141,7 @@ class MailedTicketTest {
       reader.page().navigate(linkIn(second.text("text/plain"), pages + "/o/"));
       reader.find("ticket-card figure").waitFor();
 
-      Object door =
-          server
-              .post("/v1/door-passes", "{\"events\":[\"gala\"],\"entrance\":\"Main\"}")
-              .json("link");
-      try (DoorPhone phone = new DoorPhone(browser, pages + door)) {
+        try (DoorPhone phone = openDoor()) {
         phone.awaitExpected(1);
         phone.photograph(first.pdf().codes().getFirst(), "Replaced by a newer ticket");
         phone.picture("door-reissued");
@@ -203,13 +152,8 @@ class MailedTicketTest {
 
   @Test
   void shouldLetAClerkWithdrawTicketsWithoutKnowingTheRightAddress() {
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server = smtp.serverIn(folder);
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch();
-        BoxOfficeClerk clerk =
-            new BoxOfficeClerk(
-                browser, Look.LIGHT, "http://127.0.0.1:" + server.port(), server.secretKey())) {
+    try (BoxOfficeClerk clerk =
+        new BoxOfficeClerk(browser, Look.LIGHT, pages, server.secretKey())) {
       TestResale gala = TestResale.open(server, "gala", 1);
       TestShop.Opened order = gala.sell("stranger@example.org", "A-1");
       smtp.awaitEmail("stranger@example.org", 1);
@@ -230,13 +174,8 @@ class MailedTicketTest {
 
   @Test
   void shouldChooseWhenTheBuyersOfOneShowAreReminded() {
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server = smtp.serverIn(folder);
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch();
-        BoxOfficeClerk clerk =
-            new BoxOfficeClerk(
-                browser, Look.LIGHT, "http://127.0.0.1:" + server.port(), server.secretKey())) {
+    try (BoxOfficeClerk clerk =
+        new BoxOfficeClerk(browser, Look.LIGHT, pages, server.secretKey())) {
       server.createEvent("gala");
       clerk.logIn().go("event/gala/show");
       clerk.fill("#own-hours", "48");
@@ -247,6 +186,22 @@ class MailedTicketTest {
           .containsEntry("hours", 48L)
           .containsEntry("own", true);
     }
+  }
+
+  private void buyAsAda(String eventPage) {
+    try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
+      buyer.page().navigate(pages + eventPage);
+      buyer.click("#best");
+      buyer.click("#checkout");
+      buyer.find("#buyer-mail").fill("ada@example.org");
+      buyer.click("#pay");
+      buyer.find("a.order").waitFor();
+    }
+  }
+
+  private DoorPhone openDoor() {
+    String scanner = "{\"events\":[\"gala\"],\"entrance\":\"Main\"}";
+    return new DoorPhone(browser, pages + server.post("/v1/door-passes", scanner).json("link"));
   }
 
   private static String linkIn(String text, String beginning) {

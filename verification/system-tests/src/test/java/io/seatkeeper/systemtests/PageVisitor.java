@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Somebody with a browser on an event's page. */
 final class PageVisitor implements AutoCloseable {
@@ -253,6 +254,20 @@ final class PageVisitor implements AutoCloseable {
   /** Holds the browser to having had nothing to complain about. */
   void assertContent() {
     assertThat(consoleErrors).as("what the browser complained about").isEmpty();
+  }
+
+  /** Lets requests reach the server, but drops their responses until the counter has run out. */
+  static void loseResponses(Page page, String urls, AtomicInteger losses) {
+    page.route(
+        urls,
+        route -> {
+          if (losses.getAndDecrement() > 0) {
+            route.fetch();
+            route.abort();
+          } else {
+            route.resume();
+          }
+        });
   }
 
   @Override

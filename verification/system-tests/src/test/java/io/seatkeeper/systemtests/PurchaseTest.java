@@ -179,18 +179,7 @@ class PurchaseTest {
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       hold(buyer, "S-A-3");
-      buyer
-          .page()
-          .route(
-              "**/orders",
-              route -> {
-                if (losses.getAndDecrement() > 0) {
-                  route.fetch();
-                  route.abort();
-                } else {
-                  route.resume();
-                }
-              });
+      PageVisitor.loseResponses(buyer.page(), "**/orders", losses);
       buyer.click("#checkout");
       buyer.awaitText("We can’t reach the server.");
 

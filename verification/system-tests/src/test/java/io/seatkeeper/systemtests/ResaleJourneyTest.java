@@ -3,7 +3,6 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
@@ -13,13 +12,15 @@ import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.systemtests.PageVisitor.Look;
-import io.seatkeeper.testsupport.Chromium;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,20 +28,23 @@ import org.junit.jupiter.api.io.TempDir;
 /** The journeys of a seller, a waiting fan and a recipient, each on a phone. */
 @Tag("slow")
 class ResaleJourneyTest {
-  @TempDir private Path folder;
+  @Started private static Browser browser;
 
-  private final int port = FreePort.any();
-  private final String pages = "http://localhost:" + port;
+  @Started("open")
+  private TestMailServer smtp;
+
+  @AutoClose private TestServer server;
+  private String pages;
+
+  @BeforeEach
+  void start(@TempDir Path folder) {
+    server = smtp.browsableServerIn(folder);
+    pages = server.pages();
+  }
 
   @Test
   void shouldPassOneTicketToAWaitingFanAndAnotherToAFriend() {
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch();
-        PageVisitor seller = new PageVisitor(browser, Look.PHONE);
+    try (PageVisitor seller = new PageVisitor(browser, Look.PHONE);
         PageVisitor fan = new PageVisitor(browser, Look.PHONE);
         PageVisitor friend = new PageVisitor(browser, Look.PHONE)) {
       TestResale resale = TestResale.open(server, "gala", 2);
@@ -74,13 +78,7 @@ class ResaleJourneyTest {
 
   @Test
   void shouldLetStaffReturnAndTransferTicketsForABuyer() {
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch();
-        BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, pages, server.secretKey())) {
+    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, pages, server.secretKey())) {
       TestResale resale = TestResale.open(server, "gala", 3);
       Opened order = resale.sell("buyer@example.org", "A-1", "A-2", "A-3");
       clerk.logIn().go("event/gala/orders/" + order.order());
@@ -120,13 +118,7 @@ class ResaleJourneyTest {
 
   @Test
   void shouldKeepTheWaitingRoomsOrderOnTheList() {
-    try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.config(folder).onPort(port).withMail(smtp.settings(pages)));
-        Chromium chromium = new Chromium();
-        Browser browser = chromium.launch();
-        PageVisitor fan = new PageVisitor(browser, Look.PHONE)) {
+    try (PageVisitor fan = new PageVisitor(browser, Look.PHONE)) {
       TestResale resale = TestResale.open(server, "gala", 1);
       TestShop.succeeded(server.put("/v1/events/gala/waiting-room", "{\"on\":true}"));
       TestShop.succeeded(server.put("/v1/events/gala/waiting-room/door", "{\"paused\":true}"));

@@ -33,7 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,16 +47,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 class RestoredCellTest {
   @TempDir private Path folder;
-  private TwoCells cells;
+  @AutoClose private TwoCells cells;
 
   @BeforeEach
   void start() throws IOException {
     cells = new TwoCells(folder, 1, null);
-  }
-
-  @AfterEach
-  void stop() {
-    cells.close();
   }
 
   @Test

@@ -11,7 +11,6 @@ import io.vertx.core.json.JsonObject;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +27,7 @@ class TillTest {
   private static int shows;
 
   private SmallShow show;
-  private BoxOfficeClerk clerk;
+  @AutoClose private BoxOfficeClerk clerk;
 
   @BeforeAll
   static void start() throws IOException {
@@ -47,11 +46,6 @@ class TillTest {
     clerk.checkLayout("till-opening");
     clerk.click("#open-till");
     clerk.find("#best").waitFor();
-  }
-
-  @AfterEach
-  void leave() {
-    clerk.close();
   }
 
   /** Sells the two best places for 90 euros in cash: the counter takes no booking fees. */

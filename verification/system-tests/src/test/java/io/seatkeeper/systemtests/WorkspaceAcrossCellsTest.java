@@ -30,7 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WorkspaceAcrossCellsTest {
   private static final String SEAT = "Stalls-A-1";
 
-  private TwoCells cells;
+  @AutoClose private TwoCells cells;
   private TestServer eu;
   private TestServer us;
 
@@ -62,11 +62,6 @@ class WorkspaceAcrossCellsTest {
     us = cells.us;
     // The emptier cell, America, becomes the home of the Seats.io events.
     succeeded(post(eu, "/seatsio/events", "{'chartKey':'house','eventKey':'First Night'}"));
-  }
-
-  @AfterAll
-  void stop() {
-    cells.close();
   }
 
   private static String json(String template, Object... values) {

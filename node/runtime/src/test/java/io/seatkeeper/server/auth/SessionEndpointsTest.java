@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,18 +27,13 @@ class SessionEndpointsTest {
 
   @TempDir static Path directory;
 
-  private static TestServer server;
+  @AutoClose private static TestServer server;
   private static int seats;
 
   @BeforeAll
   static void start() {
     server = TestServer.start(directory.resolve("main"));
     server.createEvent("show");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   /** What a browser keeps of a session. */

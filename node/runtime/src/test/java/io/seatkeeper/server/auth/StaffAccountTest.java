@@ -37,10 +37,7 @@ class StaffAccountTest {
 
   @BeforeAll
   static void start() {
-    server =
-        TestServer.start(
-            TestServer.adjustableConfig(directory)
-                .withMail(smtp.settings("https://tickets.example")));
+    server = smtp.adjustableServerIn(directory);
   }
 
   @BeforeEach

@@ -30,7 +30,7 @@ class StaffTakeoverTest {
 
   @BeforeEach
   void start(@TempDir Path directory) {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
+    server = TestServer.startAdjustable(directory);
     server.awaitPersonalData();
     iris = TestStaff.invite(server, "iris@example.org", "owner");
     session = iris.join();

@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ import picocli.CommandLine;
 class SignedDrillTest {
   @TempDir private Path root;
   private BackupSettings settings;
-  private TestServer server;
+  @AutoClose private TestServer server;
 
   @BeforeEach
   void start() throws IOException {
@@ -37,11 +37,6 @@ class SignedDrillTest {
     settings = new BackupSettings(folder, 20, BackupSettings.KEEP_MILLIS);
     server = TestServer.start(TestServer.config(root.resolve("data")));
     server.awaitPersonalData();
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

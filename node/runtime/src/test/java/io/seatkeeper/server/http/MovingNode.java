@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A cluster of one node with two shards, where a test can lose the driver of a move, or a request
@@ -60,6 +61,11 @@ public final class MovingNode implements AutoCloseable {
   /** A node whose buyers' money somebody else takes. */
   public MovingNode(Path directory, PaymentSettings payments) throws IOException {
     this(directory, payments, TestServer::stableMember);
+  }
+
+  /** For {@code @Started}. Nodes that join it need a directory of their own. */
+  public static MovingNode start(@TempDir Path directory) throws IOException {
+    return new MovingNode(directory);
   }
 
   /** One for tests of failover, which wait for the failure detectors. */

@@ -6,6 +6,7 @@ import com.icegreen.greenmail.store.StoredMessage;
 import com.icegreen.greenmail.user.GreenMailUser;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.mail.MailSettings;
 import io.seatkeeper.server.mail.MailSettings.Security;
 import io.seatkeeper.server.ticketing.ticket.ParsedPdf;
@@ -88,7 +89,20 @@ public final class TestMailServer implements AutoCloseable {
         TestWebhook.settings());
   }
 
-  /** The same, whose owner has named it: the configuration has no word of mail. */
+  /** A fresh node that sends mail with it, and whose time {@link TestServer#advance} moves. */
+  public TestServer adjustableServerIn(Path directory) {
+    return TestServer.start(
+        TestServer.adjustableConfig(directory).withMail(settings("https://tickets.example")));
+  }
+
+  /** A fresh node whose emails link to its own pages, so that a browser can follow them. */
+  public TestServer browsableServerIn(Path directory) {
+    int port = FreePort.any();
+    return TestServer.start(
+        TestServer.config(directory).onPort(port).withMail(settings("http://localhost:" + port)));
+  }
+
+  /** A fresh node whose owner has named it: the configuration has no word of mail. */
   public TestServer connectedServerIn(Path directory) {
     TestServer node = TestServer.start(TestServer.config(directory), TestWebhook.settings());
     TestShop.succeeded(node.put("/v1/connections/mail", account()));

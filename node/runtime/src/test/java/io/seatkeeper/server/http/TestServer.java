@@ -261,6 +261,11 @@ public final class TestServer implements AutoCloseable {
     return server.port();
   }
 
+  /** The origin at which a browser opens its pages. */
+  public String pages() {
+    return "http://localhost:" + port();
+  }
+
   public ShardRouter router() {
     return server.router();
   }

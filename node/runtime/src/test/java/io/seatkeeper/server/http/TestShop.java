@@ -24,6 +24,15 @@ public record TestShop(TestServer server, String event, long holdMillis) {
         {"category":"2","ticketType":"adult","amount":4000}]}
       """;
 
+  /** One ticket type, and no fees. */
+  public static final String ADULT_PRICES =
+      """
+      {"currency":"EUR","feePerTicket":0,"feePerOrder":0,
+       "ticketTypes":[{"key":"adult","name":"Adult"}],
+       "prices":[{"category":"1","ticketType":"adult","amount":6500},
+        {"category":"2","ticketType":"adult","amount":4000}]}
+      """;
+
   /** A new event with these prices. */
   public static TestShop open(TestServer server, String event) {
     server.createEvent(event);

@@ -29,7 +29,7 @@ class TimeAdvanceTest {
   @TempDir Path directory;
 
   private TestServer start() {
-    return TestServer.start(TestServer.adjustableConfig(directory));
+    return TestServer.startAdjustable(directory);
   }
 
   private static void put(TestServer server, String path, String body) {
@@ -39,10 +39,7 @@ class TimeAdvanceTest {
   @Test
   void shouldRemindCloseTheSaleAndEraseTheBuyerOverSixWeeks() {
     try (TestMailServer smtp = TestMailServer.open();
-        TestServer server =
-            TestServer.start(
-                TestServer.adjustableConfig(directory)
-                    .withMail(smtp.settings("https://tickets.example")))) {
+        TestServer server = smtp.adjustableServerIn(directory)) {
       TestShop shop = TestShop.open(server, "gala");
       Instant starts = server.time().instant().plus(Duration.ofDays(7));
       put(

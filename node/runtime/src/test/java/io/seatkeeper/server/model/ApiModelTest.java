@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(1)
 class ApiModelTest {
-
   private static final long FIRST_SEED = TestSeed.first();
   private static final int MAX_COVERING_SCENARIOS = 40;
 
@@ -42,15 +41,8 @@ class ApiModelTest {
   private static final Duration SHRINKING = Duration.ofSeconds(90);
 
   @TempDir private static Path directory;
-  private static @Nullable ModelNode node;
+  @AutoClose private static @Nullable ModelNode node;
   private static int nodes;
-
-  @AfterAll
-  static void stop() {
-    if (node != null) {
-      node.close();
-    }
-  }
 
   @Test
   void shouldAgreeWithTheLedger() {

@@ -6,32 +6,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestLine;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
 class SaleActivityTest {
   private static final long HOUR = 3_600_000;
 
-  @TempDir private static Path folder;
-  private static TestServer server;
+  @Started private static TestServer server;
 
   @BeforeAll
   static void start() {
-    server = TestServer.start(folder);
     server.createEvent("first");
-  }
-
-  @AfterAll
-  static void stop() {
-    server.close();
   }
 
   @Test

@@ -33,6 +33,7 @@ class PaymentReconcilerTest {
 
   private final PaymentOrderFixture house = new PaymentOrderFixture();
   private final ScriptedProvider provider = new ScriptedProvider(_ -> UNKNOWN);
+  private final AdjustableTime time = new AdjustableTime();
 
   @AutoClose
   private final PaymentProcessor payments =
@@ -41,6 +42,13 @@ class PaymentReconcilerTest {
           new PaymentSettings(
               new Providers(provider, null), 1, Duration.ofMinutes(1), Duration.ofSeconds(1)),
           TimeSource.SYSTEM);
+
+  /** The schedule of a node that has just become the leader. */
+  private ReconciliationSchedule refreshedSchedule() {
+    var schedule = new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
+    schedule.refresh();
+    return schedule;
+  }
 
   private PaymentReconciler settler(Duration settleAfter) {
     PaymentReconciler paymentReconciler =
@@ -150,10 +158,7 @@ class PaymentReconcilerTest {
   @Test
   void shouldWatchAnAttemptThatWasRecordedAfterTheLastCheckOfItsOrder() {
     OrderName order = confirmed(1);
-    AdjustableTime time = new AdjustableTime();
-    ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
-    schedule.refresh();
+    ReconciliationSchedule schedule = refreshedSchedule();
     time.advance(Duration.ofSeconds(5));
     schedule.reschedule(
         Objects.requireNonNull(schedule.pollDue(Urgency.CONFIRMED)),
@@ -172,10 +177,7 @@ class PaymentReconcilerTest {
   void shouldKeepAnOrderForAsLongAsItIsOnHold() throws InterruptedException {
     OrderName order = expired(house.firstEvent());
     house.setOnHold(true);
-    AdjustableTime time = new AdjustableTime();
-    ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
-    schedule.refresh();
+    ReconciliationSchedule schedule = refreshedSchedule();
 
     for (int hour = 0; hour < 200; hour++) {
       time.advance(Duration.ofHours(1));
@@ -189,9 +191,7 @@ class PaymentReconcilerTest {
   @Test
   void shouldDropAnOrderThatItsOwnAttemptHasPaid() {
     OrderName order = confirmed(1);
-    ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), new AdjustableTime());
-    schedule.refresh();
+    ReconciliationSchedule schedule = refreshedSchedule();
 
     house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "paid-1", "ideal"));
     house.submit(order, (event, name) -> new RecordPayment(event, name, "paid-1"));
@@ -222,10 +222,7 @@ class PaymentReconcilerTest {
     OrderName order = house.openFor(40_000, 1, house.firstEvent());
     house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
     house.openFor(40_000, 2, house.firstEvent());
-    AdjustableTime time = new AdjustableTime();
-    ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
-    schedule.refresh();
+    ReconciliationSchedule schedule = refreshedSchedule();
     assertThat(schedule.pollDue(Urgency.EXPIRING)).isNull();
 
     time.advance(Duration.ofSeconds(35));
@@ -237,10 +234,7 @@ class PaymentReconcilerTest {
 
   @Test
   void shouldMakeAFinalCheckOfAnAttemptThatBeganUnderThisLeader() {
-    AdjustableTime time = new AdjustableTime();
-    ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
-    schedule.refresh();
+    ReconciliationSchedule schedule = refreshedSchedule();
     OrderName order = house.openFor(200_000, 1, house.firstEvent());
     house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
     schedule.refresh();
@@ -254,10 +248,7 @@ class PaymentReconcilerTest {
   void shouldMoveTheFinalCheckWhenAnOrderIsExtended() {
     OrderName order = house.openFor(40_000, 1, house.firstEvent());
     house.submit(order, (event, name) -> new RecordPaymentAttempt(event, name, "bank", "ideal"));
-    AdjustableTime time = new AdjustableTime();
-    ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
-    schedule.refresh();
+    ReconciliationSchedule schedule = refreshedSchedule();
     long payBy = house.order(order).payByLogMillis() + 50_000;
     house.submit(order, (event, name) -> new ProlongOrder(event, name, payBy));
     schedule.refresh();
@@ -270,10 +261,7 @@ class PaymentReconcilerTest {
 
   /** The backoff alone would put the second check at 45 seconds. */
   private void assertCheckedWithin35Seconds() {
-    AdjustableTime time = new AdjustableTime();
-    ReconciliationSchedule schedule =
-        new ReconciliationSchedule(house.shard(), Duration.ofSeconds(5), time);
-    schedule.refresh();
+    ReconciliationSchedule schedule = refreshedSchedule();
     time.advance(Duration.ofSeconds(15));
     house.pass(15_000);
     schedule.reschedule(

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,17 +29,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("integration")
 class RedirectRestoreTest {
   @TempDir private Path directory;
-  private PaymentCluster cluster;
+  @AutoClose private PaymentCluster cluster;
 
   @BeforeEach
   void start() throws IOException {
     cluster = new PaymentCluster(directory);
     TestShop.open(cluster.leader(), "gala");
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.close();
   }
 
   @Test

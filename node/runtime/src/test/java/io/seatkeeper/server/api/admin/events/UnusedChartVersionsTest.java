@@ -11,25 +11,21 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestVenue;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class UnusedChartVersionsTest {
   private static final String UNUSED = "/v1/charts/house/unused-versions";
 
-  @TempDir private Path directory;
-  @AutoClose private MovingNode node;
+  @Started private MovingNode node;
   private TestServer server;
 
   @BeforeEach
   void start() throws IOException {
-    node = new MovingNode(directory);
     server = node.server();
   }
 

@@ -23,6 +23,12 @@ final class BroughtLists {
         method, shop.path(path), server.secretKey(), list, Map.of("Content-Type", "text/csv"));
   }
 
+  /** Uploads a guest list whose lines are separated by {@code |}. */
+  static Response importGuests(TestShop shop, String query, String list) {
+    String path = "/guest-imports?" + query.replaceFirst("^&", "");
+    return send(shop, "POST", path, list.replace('|', '\n').getBytes(StandardCharsets.UTF_8));
+  }
+
   /** Null for none, and for the offer to change the columns that comes with any error. */
   static @Nullable JsonObject question(Response response) {
     JsonObject question = new JsonObject(response.body()).getJsonObject("question");

@@ -4,7 +4,6 @@ import static io.seatkeeper.server.api.admin.imports.BroughtLists.answering;
 import static io.seatkeeper.server.api.admin.imports.BroughtLists.asked;
 import static io.seatkeeper.server.api.admin.imports.BroughtLists.question;
 import static io.seatkeeper.server.http.TestShop.succeeded;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -34,11 +33,7 @@ class GuestQuestionsTest {
   }
 
   private Response upload(String query, String list) {
-    return BroughtLists.send(
-        shop,
-        "POST",
-        "/guest-imports?" + query.replaceFirst("^&", ""),
-        list.replace('|', '\n').getBytes(UTF_8));
+    return BroughtLists.importGuests(shop, query, list);
   }
 
   private List<String> booked() {

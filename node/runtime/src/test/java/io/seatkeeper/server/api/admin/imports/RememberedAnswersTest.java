@@ -30,11 +30,7 @@ class RememberedAnswersTest {
   }
 
   private Response upload(String query, String list) {
-    return BroughtLists.send(
-        shop,
-        "POST",
-        "/guest-imports?" + query.replaceFirst("^&", ""),
-        list.replace('|', '\n').getBytes(UTF_8));
+    return BroughtLists.importGuests(shop, query, list);
   }
 
   private List<String> booked() {

@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.admin.imports;
 
 import static io.seatkeeper.server.http.TestShop.succeeded;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -28,11 +27,7 @@ class RepeatedGuestImportTest {
   }
 
   private Response upload(String query, String list) {
-    return BroughtLists.send(
-        shop,
-        "POST",
-        "/guest-imports?" + query.replaceFirst("^&", ""),
-        list.replace('|', '\n').getBytes(UTF_8));
+    return BroughtLists.importGuests(shop, query, list);
   }
 
   private Response update(String list) {

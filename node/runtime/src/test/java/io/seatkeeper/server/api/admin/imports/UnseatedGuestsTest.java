@@ -4,7 +4,6 @@ import static io.seatkeeper.server.api.admin.imports.BroughtLists.answering;
 import static io.seatkeeper.server.api.admin.imports.BroughtLists.asked;
 import static io.seatkeeper.server.api.admin.imports.BroughtLists.faults;
 import static io.seatkeeper.server.http.TestShop.succeeded;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
@@ -32,11 +31,7 @@ class UnseatedGuestsTest {
   }
 
   private Response upload(String query, String list) {
-    return BroughtLists.send(
-        shop,
-        "POST",
-        "/guest-imports?" + query.replaceFirst("^&", ""),
-        list.replace('|', '\n').getBytes(UTF_8));
+    return BroughtLists.importGuests(shop, query, list);
   }
 
   private Response confirm(String query, String list) {

@@ -5,29 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestStaff;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * What a restore tells the operator about staff and announcements. The model test checks access.
  */
 @Tag("integration")
 class BreakInRestoreTest {
-  @AutoClose private RestoreFixture scene;
-
-  @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreFixture(directory);
-  }
+  @Started private RestoreFixture scene;
 
   @Test
   void shouldDropAndNameALaterAccount() throws Exception {

@@ -5,29 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.exchange.Route;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.http.HttpMethod;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The quarantine, and what a restore never takes back. */
 class ClusterRestoreTest {
   private static final String A1 = "Stalls-A-1";
   private static final String A2 = "Stalls-A-2";
 
-  @AutoClose private RestoreFixture scene;
-
-  @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreFixture(directory);
-  }
+  @Started private RestoreFixture scene;
 
   @Test
   void shouldReportAQuarantineUntilThePromotion() throws Exception {

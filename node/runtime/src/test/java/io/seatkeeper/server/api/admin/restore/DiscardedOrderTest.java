@@ -6,25 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Whoever holds tickets of an order from after the restore point learns that it is discarded. */
 @Tag("integration")
 class DiscardedOrderTest {
-  @AutoClose private RestoreFixture scene;
-
-  @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreFixture(directory);
-  }
+  @Started private RestoreFixture scene;
 
   @Test
   void shouldNotifyTheBuyerOnceTheClusterIsPromoted() throws Exception {

@@ -26,7 +26,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,7 +44,7 @@ class ErasureAfterRestoreTest {
   private final AdjustableTime time = new AdjustableTime();
   private BackupSettings continuous;
   private Path old;
-  private TestServer server;
+  @AutoClose private TestServer server;
   private String order;
   private int nodes;
 
@@ -61,11 +61,6 @@ class ErasureAfterRestoreTest {
     succeeded(server.put(order + "/receipt/recipient", "{\"name\":\"Example Ltd\"}"));
     old = Files.createDirectory(root.resolve("full")).resolve("old");
     server.backUpTo(old);
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

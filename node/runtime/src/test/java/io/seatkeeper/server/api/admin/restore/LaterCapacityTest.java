@@ -2,25 +2,22 @@ package io.seatkeeper.server.api.admin.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A later change raises the floor, and reduces the balcony below its restored allocation. */
 @Tag("integration")
 class LaterCapacityTest {
   private static final String GIG = "/v1/events/gig";
 
-  @AutoClose private RestoreFixture scene;
+  @Started private RestoreFixture scene;
 
   @BeforeEach
-  void restoreBeforeTheChange(@TempDir Path directory) throws Exception {
-    scene = new RestoreFixture(directory);
+  void restoreBeforeTheChange() throws Exception {
     JsonObject chart =
         JsonObject.of(
             "name", "Club",

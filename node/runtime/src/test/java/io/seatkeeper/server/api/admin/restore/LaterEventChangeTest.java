@@ -7,18 +7,16 @@ import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What buyers and holders were told after a restore point is undone only by a decision. */
 @Tag("integration")
@@ -27,11 +25,10 @@ class LaterEventChangeTest {
   private static final String POSTPONED = "2099-05-08T19:00:00Z";
   private static final String THIRD = "2099-05-15T19:00:00Z";
 
-  @AutoClose private RestoreFixture scene;
+  @Started private RestoreFixture scene;
 
   @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreFixture(directory);
+  void start() throws IOException {
     announce(FIRST, "Old Hall");
   }
 

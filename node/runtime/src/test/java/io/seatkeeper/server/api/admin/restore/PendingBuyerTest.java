@@ -15,7 +15,7 @@ class PendingBuyerTest {
   /** If the sale were discarded, nobody would know whom to notify and repay. */
   @Test
   void shouldNotEraseABuyerBeforeTheLaterSaleIsDecided(@TempDir Path directory) throws Exception {
-    try (RestoreFixture scene = new RestoreFixture(directory)) {
+    try (RestoreFixture scene = RestoreFixture.start(directory)) {
       scene.markRestorePoint();
       scene.buy("ada", "Stalls-A-1");
       scene.restore(false);

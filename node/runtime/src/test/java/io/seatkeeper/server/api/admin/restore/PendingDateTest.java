@@ -8,9 +8,9 @@ import io.seatkeeper.server.http.TestMailServer.Received;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -19,21 +19,18 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** While a later date is pending, nothing that cannot be undone follows the restored one. */
 @Tag("integration")
 class PendingDateTest {
-  @AutoClose private RestoreFixture scene;
+  @Started private RestoreFixture scene;
   private Instant today;
 
   @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreFixture(directory);
+  void start() throws IOException {
     today = scene.server.time().instant().truncatedTo(ChronoUnit.SECONDS);
     startIn(scene.gala, 3);
   }

@@ -8,28 +8,24 @@ import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Returns and transfers of orders whose later sale is still pending. */
 @Tag("integration")
 class PendingResaleTest {
-  @TempDir private Path directory;
-  @AutoClose private RestoreFixture scene;
+  @Started private RestoreFixture scene;
   private TestResale resale;
   private Opened seller;
 
   @BeforeEach
   void sellOut() throws IOException {
-    scene = new RestoreFixture(directory);
     resale = TestResale.open(scene.server, "club", 1);
     seller = resale.sell("seller@example.org", "A-1");
   }

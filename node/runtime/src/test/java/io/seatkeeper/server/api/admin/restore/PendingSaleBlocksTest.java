@@ -7,15 +7,11 @@ import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,13 +22,7 @@ class PendingSaleBlocksTest {
   private static final String BLOCKED = "Sold after the restore point: ";
   private static final String ALLOWANCE = "{\"corrections\":0,\"allowance\":100}";
 
-  @TempDir private Path directory;
-  @AutoClose private RestoreFixture scene;
-
-  @BeforeEach
-  void open() throws IOException {
-    scene = new RestoreFixture(directory);
-  }
+  @Started private RestoreFixture scene;
 
   @ParameterizedTest
   @ValueSource(strings = {"A-1", "Floor"})

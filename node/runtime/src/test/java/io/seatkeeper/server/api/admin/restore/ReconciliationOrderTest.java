@@ -45,7 +45,7 @@ class ReconciliationOrderTest {
     seed = TestSeed.of(repetition);
     random = new Random(seed);
     standing = seed % 2 == 0;
-    scene = new RestoreFixture(directory);
+    scene = RestoreFixture.start(directory);
     resale =
         standing
             ? TestResale.openStanding(scene.server, "club", PLACES)

@@ -10,29 +10,20 @@ import io.seatkeeper.server.http.TestMailServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of the sales after a restore point. The API model test covers applying them all. */
 class ReconciliationTest {
   private static final String A1 = "Stalls-A-1";
   private static final String A2 = "Stalls-A-2";
 
-  @AutoClose private RestoreFixture scene;
-
-  @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    scene = new RestoreFixture(directory);
-  }
+  @Started private RestoreFixture scene;
 
   @Test
   void shouldWithholdLaterSeatsUntilTheirSaleIsDiscarded() throws Exception {

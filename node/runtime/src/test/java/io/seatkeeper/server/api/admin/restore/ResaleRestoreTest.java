@@ -6,28 +6,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Point-in-time recovery of waiting lists and returns. */
 @Tag("integration")
 class ResaleRestoreTest {
-  @TempDir private Path directory;
-  @AutoClose private RestoreFixture scene;
+  @Started private RestoreFixture scene;
   private TestResale resale;
   private Opened seller;
 
   @BeforeEach
   void sellOut() throws IOException {
-    scene = new RestoreFixture(directory);
     resale = TestResale.open(scene.server, "club", 1);
     seller = resale.sell("seller@example.org", "A-1");
   }

@@ -25,7 +25,7 @@ class ResealedRestoreTest {
   @Test
   void shouldKeepAStripeKeyThatWasOnlySealedAfterTheRestorePoint(@TempDir Path folder)
       throws IOException, InterruptedException {
-    try (RestoreFixture fixture = new RestoreFixture(folder)) {
+    try (RestoreFixture fixture = RestoreFixture.start(folder)) {
       Shard catalogue = fixture.server.shard();
       String workspace = catalogue.read(ShardView::workspaces).getFirst().workspace();
       Bytes plain = Bytes.copyOf(CARDS.getBytes(UTF_8));

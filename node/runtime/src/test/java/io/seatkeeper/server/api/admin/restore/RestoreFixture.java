@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node that sells the event {@code gala} and is backed up, and the node restored from it. */
 final class RestoreFixture implements AutoCloseable {
@@ -44,12 +45,12 @@ final class RestoreFixture implements AutoCloseable {
   private long point;
   private int restores;
 
-  RestoreFixture(Path directory) throws IOException {
-    this(directory, null);
+  static RestoreFixture start(@TempDir Path directory) throws IOException {
+    return new RestoreFixture(directory, null);
   }
 
   /** The same with a cluster of one node, to which shards can be added. */
-  static RestoreFixture inCluster(Path directory) throws IOException {
+  static RestoreFixture inCluster(@TempDir Path directory) throws IOException {
     return new RestoreFixture(
         directory, ClusterConfig.of("n1", "127.0.0.1:" + FreePort.any(), List.of()));
   }

@@ -16,9 +16,9 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.metrics.MetricRegistry;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,22 +26,18 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Later sales in a standing area that has channels, returns or a waiting list. */
 @Tag("integration")
 class StandingReconciliationTest {
-  @TempDir private Path directory;
-  @AutoClose private RestoreFixture scene;
+  @Started private RestoreFixture scene;
   private TestResale resale;
 
   @BeforeEach
   void open() throws IOException {
-    scene = new RestoreFixture(directory);
     resale = TestResale.openStanding(scene.server, "run.gig", 3);
   }
 

@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestVenue;
-import java.nio.file.Path;
+import io.seatkeeper.testsupport.Started;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,18 +22,11 @@ class SeatsioFieldsTest {
   private static final String GALA = "/events/gala";
   private static final String CHANGE = GALA + "/actions/change-object-status";
 
-  @TempDir private Path directory;
-  private TestServer server;
+  @Started private TestServer server;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(directory);
     server.createEvent("gala");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Response get(String path) {

@@ -6,17 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
+import io.seatkeeper.testsupport.Started;
 import java.nio.charset.Charset;
-import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.NullSource;
@@ -31,18 +29,11 @@ class SeatsioWireTest {
   private static final String THREE =
       "{\"status\":\"booked\",\"objects\":[{\"objectId\":\"Floor\",\"quantity\":3}],\"new\":1}";
 
-  @TempDir private Path directory;
-  private TestServer server;
+  @Started private TestServer server;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(directory);
     server.createEvent("gala");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Response ask(String method, String path, @Nullable String body, String... headers) {

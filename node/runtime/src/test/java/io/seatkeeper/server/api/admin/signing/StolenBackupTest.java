@@ -42,7 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,7 +59,7 @@ class StolenBackupTest {
   private static final Map<String, String> GUESSABLE = Map.of("Idempotency-Key", "1");
 
   @TempDir private Path folder;
-  private TestServer original;
+  @AutoClose private TestServer original;
   private TestShop gala;
   private Credentials issued;
   private TestStaff clerk;
@@ -135,11 +135,6 @@ class StolenBackupTest {
   private static Response requestKey(TestServer node, String name) {
     String body = JsonObject.of("name", name).encode();
     return node.send("POST", "/v1/keys", node.secretKey(), body, Map.of("Idempotency-Key", name));
-  }
-
-  @AfterEach
-  void stop() {
-    original.close();
   }
 
   private TestServer restore(String backup, SealingKeys keys)

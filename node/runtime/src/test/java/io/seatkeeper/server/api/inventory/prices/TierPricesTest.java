@@ -34,10 +34,7 @@ class TierPricesTest {
 
   @BeforeAll
   static void start() {
-    server =
-        TestServer.start(
-            TestServer.adjustableConfig(directory)
-                .withMail(smtp.settings("https://tickets.example")));
+    server = smtp.adjustableServerIn(directory);
   }
 
   private static Response put(String path, String body) {

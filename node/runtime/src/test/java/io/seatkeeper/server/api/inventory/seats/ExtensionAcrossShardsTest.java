@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.server.http.MovingNode;
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +24,11 @@ class ExtensionAcrossShardsTest {
 
   @TempDir static Path directory;
 
-  @AutoClose private static MovingNode node;
+  @Started private static MovingNode node;
   private static TestServer server;
 
   @BeforeAll
   static void start() throws IOException {
-    node = new MovingNode(directory.resolve("n1"));
     server = node.server();
   }
 

@@ -5,15 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What people read of shows, and further dates of them. */
 @Tag("integration")
@@ -32,18 +30,12 @@ class ShowTest {
        "prices":[{"category":"1","ticketType":"adult","amount":6500}]}
       """;
 
-  @TempDir private Path directory;
+  @Started("startAdjustable")
   private TestServer server;
 
   @BeforeEach
   void start() {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
     server.createEvent("gala");
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   private Response set(String event, String show) {

@@ -16,10 +16,9 @@ import io.seatkeeper.replication.time.AdjustableTime;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.http.MovingNode;
 import io.seatkeeper.server.http.TestShop;
-import java.io.IOException;
+import io.seatkeeper.testsupport.Started;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,12 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -43,8 +39,7 @@ class EventWatcherTest {
   private static final String AFRESH = "without a state";
   private static final String FOLLOWED = "[]";
 
-  @TempDir private static Path directory;
-  @AutoClose private static MovingNode node;
+  @Started private static MovingNode node;
 
   private final String key = "event" + EVENTS.incrementAndGet();
   private final TestShop shop = TestShop.open(node().server(), key);
@@ -62,11 +57,6 @@ class EventWatcherTest {
   private boolean leading = true;
   private boolean available = true;
   private String overflowingJournal = "";
-
-  @BeforeAll
-  static void start() throws IOException {
-    node = new MovingNode(directory);
-  }
 
   /** NullAway does not know that the node starts before the fields are initialised. */
   private static MovingNode node() {

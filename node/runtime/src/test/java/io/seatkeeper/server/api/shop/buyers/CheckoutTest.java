@@ -41,10 +41,7 @@ class CheckoutTest {
 
   @BeforeAll
   static void start() {
-    server =
-        TestServer.start(
-            TestServer.adjustableConfig(directory)
-                .withMail(smtp.settings("https://tickets.example")));
+    server = smtp.adjustableServerIn(directory);
     succeeded(put("/v1/seller", "{'name':'Club Ltd','terms':'https://club.example/terms'}"));
   }
 

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +23,7 @@ class RetentionAfterStopTest {
   @TempDir private Path directory;
 
   private final AdjustableTime time = new AdjustableTime();
-  private TestServer server;
+  @AutoClose private TestServer server;
   private TestShop shop;
   private Opened order;
 
@@ -37,11 +37,6 @@ class RetentionAfterStopTest {
     order = shop.order("Stalls-A-1");
     succeeded(server.put(buyer(), "{\"name\":\"Ada\"}"));
     succeeded(shop.step(order, "payments", "{\"payment\":\"charge-1\"}"));
-  }
-
-  @AfterEach
-  void stop() {
-    server.close();
   }
 
   @Test

@@ -50,7 +50,7 @@ class WebhooksTest {
 
   @BeforeEach
   void start() throws IOException {
-    server = TestServer.start(TestServer.adjustableConfig(directory));
+    server = TestServer.startAdjustable(directory);
     server.createEvent("gala");
     receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     receiver.setExecutor(Thread::startVirtualThread);

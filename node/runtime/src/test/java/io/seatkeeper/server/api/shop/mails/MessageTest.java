@@ -34,10 +34,7 @@ class MessageTest {
 
   @BeforeAll
   static void start() {
-    server =
-        TestServer.start(
-            TestServer.adjustableConfig(directory)
-                .withMail(smtp.settings("https://tickets.example")));
+    server = smtp.adjustableServerIn(directory);
   }
 
   private static JsonObject message() {

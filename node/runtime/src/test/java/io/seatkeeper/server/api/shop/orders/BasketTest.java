@@ -8,27 +8,24 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** One basket over shows in several logs, and what a shop says of its orders. */
 @Tag("integration")
 class BasketTest {
   private static final String PAID = "{\"payment\":\"pay-1\"}";
 
-  @TempDir private Path directory;
-  @AutoClose private MovingNode node;
+  @Started private MovingNode node;
   private TestServer server;
 
   /** Three placement groups on two shards: two of them share a log. */
@@ -38,7 +35,6 @@ class BasketTest {
 
   @BeforeEach
   void start() throws IOException {
-    node = new MovingNode(directory);
     server = node.server();
     shows = Stream.of("a", "b", "c").map(event -> TestShop.open(server, event)).toList();
     token = server.token();

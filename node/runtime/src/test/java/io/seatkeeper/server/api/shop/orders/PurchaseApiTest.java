@@ -8,13 +8,12 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,12 +23,9 @@ class PurchaseApiTest {
   private static final String PAIR = "{'bestAvailable':{'count':2}}";
 
   @TempDir static Path directory;
-  @AutoClose private static TestServer server;
 
-  @BeforeAll
-  static void startServer() {
-    server = TestServer.startAdjustable(directory);
-  }
+  @Started("startAdjustable")
+  private static TestServer server;
 
   private static String json(String text) {
     return text.replace('\'', '"');

@@ -33,10 +33,7 @@ class ReservationTest {
 
   @BeforeAll
   static void start() {
-    server =
-        TestServer.start(
-            TestServer.adjustableConfig(directory)
-                .withMail(smtp.settings("https://tickets.example")));
+    server = smtp.adjustableServerIn(directory);
   }
 
   private static void put(String path, String body) {

@@ -17,9 +17,9 @@ import io.seatkeeper.server.api.inventory.watch.EventWatcher;
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -27,11 +27,9 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,14 +39,12 @@ import org.slf4j.LoggerFactory;
 @Isolated
 @Tag("integration")
 class BackgroundTasksTest {
-  @TempDir private static Path directory;
-  @AutoClose private static ResaleNode node;
+  @Started private static ResaleNode node;
 
   private static final Queue<String> VISITS = new ConcurrentLinkedQueue<>();
 
   @BeforeAll
   static void start() {
-    node = ResaleNode.in(directory);
     AppenderBase<ILoggingEvent> appender =
         new AppenderBase<>() {
           @Override

@@ -7,27 +7,18 @@ import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A corrected address ends the link that the earlier one got. */
 @Tag("integration")
 class ReissueTest {
-  @TempDir private static Path directory;
-  @AutoClose private static ResaleNode node;
-
-  @BeforeAll
-  static void start() {
-    node = ResaleNode.in(directory);
-  }
+  @Started private static ResaleNode node;
 
   private static Opened sellAndMail(TestResale resale, String mail, String... seats) {
     Opened order = resale.sell(mail, seats);

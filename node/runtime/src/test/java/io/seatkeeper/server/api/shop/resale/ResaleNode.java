@@ -18,10 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node with adjustable time, and its mail server. */
 record ResaleNode(TestServer server, TestMailServer post) implements AutoCloseable {
-  static ResaleNode in(Path directory) {
+  static ResaleNode start(@TempDir Path directory) {
     TestMailServer post = TestMailServer.open();
     return new ResaleNode(
         TestServer.start(

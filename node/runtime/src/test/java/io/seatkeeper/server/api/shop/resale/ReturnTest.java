@@ -9,26 +9,17 @@ import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
 import io.seatkeeper.server.payment.TestProvider.TestCard;
 import io.seatkeeper.server.ticketing.ticket.TicketCode;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
 class ReturnTest {
-  @TempDir private static Path directory;
-  @AutoClose private static ResaleNode node;
-
-  @BeforeAll
-  static void start() {
-    node = ResaleNode.in(directory);
-  }
+  @Started private static ResaleNode node;
 
   private static String resaleStatus(TestResale resale, Opened order) {
     return resale.tickets(order).getFirst().getJsonObject("resale").getString("status");

@@ -5,23 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The tickets of an order, as staff see them. */
 class TicketHoldersTest {
-  @TempDir private static Path directory;
-  @AutoClose private static ResaleNode node;
-
-  @BeforeAll
-  static void start() {
-    node = ResaleNode.in(directory);
-  }
+  @Started private static ResaleNode node;
 
   private static List<JsonObject> list(TestResale resale, Opened order, String field) {
     return new JsonObject(succeeded(node.server().get(resale.path(order, "/holders"))).body())

@@ -7,26 +7,17 @@ import io.seatkeeper.server.http.TestResale;
 import io.seatkeeper.server.http.TestResale.Link;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
 class TransferTest {
-  @TempDir private static Path directory;
-  @AutoClose private static ResaleNode node;
-
-  @BeforeAll
-  static void start() {
-    node = ResaleNode.in(directory);
-  }
+  @Started private static ResaleNode node;
 
   private static Link invite(TestResale resale, Opened order, String mail) {
     succeeded(resale.transfer(order, mail));

@@ -11,6 +11,7 @@ import io.seatkeeper.server.http.TestServer;
 import io.seatkeeper.server.http.TestServer.Response;
 import io.seatkeeper.server.http.TestShop;
 import io.seatkeeper.server.http.TestShop.Opened;
+import io.seatkeeper.testsupport.Started;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,21 +19,13 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
 class WaitingListTest {
-  @TempDir private static Path directory;
-  @AutoClose private static ResaleNode node;
-
-  @BeforeAll
-  static void start() {
-    node = ResaleNode.in(directory);
-  }
+  @Started private static ResaleNode node;
 
   private static Response request(TestResale resale, String mail, int quantity) {
     return resale.anonymous(
