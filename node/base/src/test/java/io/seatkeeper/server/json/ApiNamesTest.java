@@ -1,0 +1,26 @@
+package io.seatkeeper.server.json;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.seatkeeper.core.order.TierStatus;
+import org.junit.jupiter.api.Test;
+
+class ApiNamesTest {
+  @Test
+  void shouldWriteConstantsInLowerCaseWithHyphens() {
+    assertThat(Json.type(TierStatus.class).toJson(TierStatus.SOLD_OUT)).isEqualTo("\"sold-out\"");
+  }
+
+  @Test
+  void shouldReadTheWordsThatItWrites() {
+    assertThat(Json.lenientType(TierStatus.class).list().fromJson("[\"on-sale\",null,\"ended\"]"))
+        .containsExactly(TierStatus.ON_SALE, null, TierStatus.ENDED);
+  }
+
+  @Test
+  void shouldRejectAnUnknownWordAndListTheKnownOnes() {
+    assertThatThrownBy(() -> Json.type(TierStatus.class).fromJson("\"ON_SALE\""))
+        .hasMessageContaining("[on-sale, upcoming, sold-out, ended]");
+  }
+}
