@@ -193,12 +193,12 @@ public final class TillStore {
 
   /** Opens a till; a repeated id returns the existing one. */
   Till open(String workspace, String id, NewTill wanted) throws InterruptedException {
-    KeptTill till =
+    KeptTill newTill =
         new KeptTill(wanted.name(), wanted.currency(), wanted.change(), now(), null, 0, null);
-    if (!OrderOperations.tryRun(
-        () -> tills.store(workspace, id, 0, till), Rejection.PAPER_CHANGED)) {
-      till = tills.get(workspace, id).record();
-    }
+    boolean created =
+        OrderOperations.tryRun(
+            () -> tills.store(workspace, id, 0, newTill), Rejection.PAPER_CHANGED);
+    KeptTill till = created ? newTill : tills.get(workspace, id).record();
     return toBody(id, till, Objects.requireNonNullElse(till.sums(), TillSums.NONE));
   }
 
