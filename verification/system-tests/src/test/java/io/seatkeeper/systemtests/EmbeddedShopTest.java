@@ -7,11 +7,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Frame;
 import com.microsoft.playwright.Page;
 import com.sun.net.httpserver.HttpServer;
-import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
-import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
@@ -70,9 +66,7 @@ class EmbeddedShopTest {
     stripe = new FakeStripeServer(KEYS.secret());
     StripeSettings settings =
         StripeSettings.of(KEYS).withUrls(stripe.url(), stripe.url() + "/stripe.js");
-    server =
-        new RunningServer(
-            folder, Mode.LIVE, StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
+    server = RunningServer.withStripe(folder, settings);
     server.put("/v1/payment-methods", "{'methods':['ideal','paypal']}");
     server.put("/v1/profile", "{'name':'Old Harbour Theatre'}");
     server.put("/v1/appearance", "{'color':'#7a1fa2'}");

@@ -1,5 +1,6 @@
 package io.seatkeeper.systemtests;
 
+import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -57,7 +58,7 @@ class FirstNightTest {
         Chromium chromium = new Chromium();
         Browser browser = chromium.launch()) {
       server.createEvent("gala");
-      sound(server.put(EVENT + "/prices", PRICES));
+      succeeded(server.put(EVENT + "/prices", PRICES));
 
       String order = buy(browser, pages);
       Until.holds("the money is taken", () -> fakeStripeServer.taken(order) > 0);
@@ -65,15 +66,15 @@ class FirstNightTest {
       String ticket = smtp.emails().getFirst().pdf().codes().getFirst();
 
       String pass = "{\"events\":[\"gala\"],\"entrance\":\"Foyer\"}";
-      Response door = sound(server.post("/v1/door-passes", pass));
+      Response door = succeeded(server.post("/v1/door-passes", pass));
       try (DoorPhone phone = new DoorPhone(browser, pages + door.json("link"))) {
         phone.network(false);
         phone.photograph(ticket, DoorPhone.CHECKED_IN);
         phone.photograph(ticket, "Already checked in");
         phone.network(true);
 
-        sound(server.post(EVENT + "/orders/" + order + "/cancellation", "{}"));
-        sound(server.post(EVENT + "/orders/" + order + "/refund", "{}"));
+        succeeded(server.post(EVENT + "/orders/" + order + "/cancellation", "{}"));
+        succeeded(server.post(EVENT + "/orders/" + order + "/refund", "{}"));
 
         assertThat(fakeStripeServer.taken(order)).isZero();
         phone.awaitExpected(0);
@@ -99,10 +100,5 @@ class FirstNightTest {
       buyer.page().frameLocator("iframe[title='Your bank']").locator("#approve").click();
       return buyer.find("#reference").textContent();
     }
-  }
-
-  private static Response sound(Response response) {
-    assertThat(response.status()).as(response.body()).isLessThan(300);
-    return response;
   }
 }

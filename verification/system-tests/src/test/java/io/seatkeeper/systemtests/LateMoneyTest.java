@@ -7,11 +7,7 @@ import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
-import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
@@ -62,11 +58,7 @@ class LateMoneyTest {
     StripeSettings settings =
         StripeSettings.of(KEYS)
             .withUrls(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js");
-    server =
-        new RunningServer(
-            folder.resolve("house"),
-            Mode.LIVE,
-            StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
+    server = RunningServer.withStripe(folder.resolve("house"), settings);
     fakeStripeServer.setWebhook(URI.create(server.url("/v1/payments/webhook")), SECRET);
     server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
     server.put(EVENT + "/prices", PRICES);

@@ -6,11 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
-import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
@@ -52,11 +48,7 @@ class LivePurchaseTest {
         StripeSettings.of(KEYS)
             .withUrls(fakeStripeServer.url(), fakeStripeServer.url() + "/stripe.js")
             .withRateLimit(CALLS_PER_SECOND, Duration.ofMinutes(1));
-    server =
-        new RunningServer(
-            folder.resolve("house"),
-            Mode.LIVE,
-            StripeProvider.settings(settings, new Scheduler(TimeSource.SYSTEM)));
+    server = RunningServer.withStripe(folder.resolve("house"), settings);
     server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
     server.put("/v1/events/gala/prices", prices(4500));
   }

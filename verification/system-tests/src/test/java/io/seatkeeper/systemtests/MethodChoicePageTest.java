@@ -3,11 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
-import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
-import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
@@ -35,12 +31,7 @@ class MethodChoicePageTest {
   @BeforeEach
   void start() throws IOException {
     stripe = new FakeStripeServer(KEYS.secret());
-    server =
-        new RunningServer(
-            folder,
-            Mode.LIVE,
-            StripeProvider.settings(
-                StripeSettings.of(KEYS).withFake(stripe.url()), new Scheduler(TimeSource.SYSTEM)));
+    server = RunningServer.withStripe(folder, StripeSettings.of(KEYS).withFake(stripe.url()));
     server.putOnSale("gala", "Gala", SmallHall.drawing(), "");
     server.put(
         "/v1/events/gala/prices",

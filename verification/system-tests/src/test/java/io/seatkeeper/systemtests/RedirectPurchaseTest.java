@@ -4,11 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
-import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.replication.time.Scheduler;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.payment.stripe.StripeKeys;
-import io.seatkeeper.server.payment.stripe.StripeProvider;
 import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
@@ -40,11 +36,7 @@ class RedirectPurchaseTest {
   static void start() throws IOException {
     stripe = new FakeStripeServer(KEYS.secret());
     server =
-        new RunningServer(
-            folder.resolve("house"),
-            Mode.LIVE,
-            StripeProvider.settings(
-                StripeSettings.of(KEYS).withFake(stripe.url()), new Scheduler(TimeSource.SYSTEM)));
+        RunningServer.withStripe(folder.resolve("house"), StripeSettings.of(KEYS).withFake(stripe.url()));
     putOnSale("gala", 4500);
   }
 

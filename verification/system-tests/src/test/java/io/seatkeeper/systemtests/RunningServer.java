@@ -5,6 +5,7 @@ import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.RestorePoint;
 import io.seatkeeper.replication.storage.DurableFiles;
 import io.seatkeeper.replication.time.AdjustableTime;
+import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.restore.ClusterRestore;
 import io.seatkeeper.server.api.admin.setup.IntegrationFileSettings;
@@ -15,6 +16,8 @@ import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.stripe.StripeProvider;
+import io.seatkeeper.server.payment.stripe.StripeSettings;
 import io.seatkeeper.server.webhook.WebhookUrlPolicy;
 import io.seatkeeper.testsupport.Until;
 import java.io.IOException;
@@ -53,6 +56,12 @@ final class RunningServer implements AutoCloseable {
   /** A house whose money somebody else takes. */
   RunningServer(Path dataDirectory, Mode mode, PaymentSettings payments) throws IOException {
     this(dataDirectory, mode, AllowedOrigins.ALL, _ -> payments);
+  }
+
+  /** A live node whose buyers pay through a fake Stripe server. */
+  static RunningServer withStripe(Path dataDirectory, StripeSettings stripe) throws IOException {
+    PaymentSettings payments = StripeProvider.settings(stripe, new Scheduler(TimeSource.SYSTEM));
+    return new RunningServer(dataDirectory, Mode.LIVE, payments);
   }
 
   /** A house that only some origins' pages may ask. */

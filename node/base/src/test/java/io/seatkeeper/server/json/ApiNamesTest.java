@@ -20,7 +20,7 @@ class ApiNamesTest {
 
   @Test
   void shouldRejectAnUnknownWordAndListTheKnownOnes() {
-    assertThatThrownBy(() -> Json.type(TierStatus.class).fromJson("\"ON_SALE\""))
+    assertThatThrownBy(() -> Json.type(TierStatus.class).list().fromJson("[\"ON_SALE\"]"))
         .hasMessageContaining("[on-sale, upcoming, sold-out, ended]");
   }
 }

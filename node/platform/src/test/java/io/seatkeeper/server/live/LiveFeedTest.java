@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Change;
 import io.seatkeeper.replication.CausalToken;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.live.SseClient.Message;
 import io.seatkeeper.testsupport.Until;
 import io.vertx.core.Vertx;
@@ -426,14 +425,7 @@ class LiveFeedTest {
   }
 
   private LiveFeed serve(LiveFeedLimits limits) throws Exception {
-    LiveFeed feed =
-        new LiveFeed(
-            shard.router(),
-            new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM),
-            executor,
-            limits,
-            List.of(),
-            TimeSource.SYSTEM);
+    LiveFeed feed = LiveServer.feedOf(shard, executor, limits);
     opened = feed;
     port = LiveServer.start(vertx, feed);
     return feed;

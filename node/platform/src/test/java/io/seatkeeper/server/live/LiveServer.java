@@ -1,6 +1,7 @@
 package io.seatkeeper.server.live;
 
 import io.seatkeeper.replication.peer.FreePort;
+import io.seatkeeper.replication.time.TimeSource;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -8,6 +9,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Serves a feed over loopback on two event loops: the path is the event's key. */
@@ -15,6 +18,11 @@ final class LiveServer {
   private static final DeploymentOptions LOOPS = new DeploymentOptions().setInstances(2);
 
   private LiveServer() {}
+
+  static LiveFeed feedOf(FakeShard shard, ExecutorService executor, LiveFeedLimits limits) {
+    var maps = new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM);
+    return new LiveFeed(shard.router(), maps, executor, limits, List.of(), TimeSource.SYSTEM);
+  }
 
   /** Starts, and returns the port. */
   static int start(Vertx vertx, LiveFeed feed) throws Exception {

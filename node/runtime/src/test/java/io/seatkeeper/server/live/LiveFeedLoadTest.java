@@ -3,7 +3,6 @@ package io.seatkeeper.server.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.outcome.Change;
-import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.http.SharedConnection;
 import io.seatkeeper.server.live.SseClient.Message;
 import io.seatkeeper.testsupport.TestSeed;
@@ -220,14 +219,7 @@ class LiveFeedLoadTest {
   }
 
   private LiveFeed serve(LiveFeedLimits limits) throws Exception {
-    LiveFeed feed =
-        new LiveFeed(
-            shard.router(),
-            new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM),
-            executor,
-            limits,
-            List.of(),
-            TimeSource.SYSTEM);
+    LiveFeed feed = LiveServer.feedOf(shard, executor, limits);
     opened = feed;
     port = LiveServer.start(vertx, feed);
     return feed;

@@ -1,5 +1,7 @@
 package io.seatkeeper.server.wire;
 
+import static io.seatkeeper.server.http.TestShop.succeeded;
+
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.auth.OrderKeys;
 import io.seatkeeper.server.http.SavedKeys;
@@ -44,7 +46,7 @@ final class OrderSampleRequests {
   OrderSampleRequests(TestServer server) {
     this.server = server;
     server.createEvent("shop");
-    sound(server.put("/v1/events/shop/prices", PRICES));
+    succeeded(server.put("/v1/events/shop/prices", PRICES));
   }
 
   /** Takes a request that its route accepts; no body and no type for reads. */
@@ -224,19 +226,19 @@ final class OrderSampleRequests {
     taker.take("GET", "/v1/open-tills?after=a&limit=5", null);
     taker.take("GET", "/v1/closed-tills?after=a&limit=5", null);
     taker.take("POST", "/v1/tills", opening);
-    String till = "/v1/tills/" + sound(server.post("/v1/tills", opening)).json("till");
+    String till = "/v1/tills/" + succeeded(server.post("/v1/tills", opening)).json("till");
     String cash = "{\"event\":\"shop\",\"order\":\"%s\",\"way\":\"cash\"}";
     taker.take("POST", till + "/payments", cash.formatted(open().reference()));
     Opened back = cancelled();
     taker.take("POST", till + "/refunds", cash.formatted(back.reference()));
-    String other = "/v1/tills/" + sound(server.post("/v1/tills", opening)).json("till");
+    String other = "/v1/tills/" + succeeded(server.post("/v1/tills", opening)).json("till");
     taker.take("POST", other + "/closing", "{\"counted\":100}");
   }
 
   /** The server must know a mail server. */
   private void mails(Taker taker, Opened order) {
     String buyer = "{\"mail\":\"bob@example.org\"}";
-    sound(server.put(order.path + "/buyer", buyer));
+    succeeded(server.put(order.path + "/buyer", buyer));
     String tickets = "{\"kind\":\"tickets\"}";
     taker.take("GET", order.path + "/holders", null);
     taker.take("GET", order.path + "/refund", null);
@@ -263,54 +265,47 @@ final class OrderSampleRequests {
     seats++;
     String token = body.split("\"", 5)[3];
     String hold = "{\"holdToken\":\"%s\",\"objects\":[\"%s\"]}".formatted(token, seat);
-    sound(server.post("/v1/events/shop/holds", hold));
+    succeeded(server.post("/v1/events/shop/holds", hold));
     return body.replace("%s", seat);
   }
 
   private Opened open() {
     String body = held("{\"holdToken\":\"%s\"}".formatted(server.token()));
-    Response opened = sound(server.post("/v1/events/shop/orders", body));
+    Response opened = succeeded(server.post("/v1/events/shop/orders", body));
     return new Opened(
         "/v1/events/shop/orders/" + opened.json("order"), String.valueOf(opened.json("key")));
   }
 
   private Opened confirmed() {
     Opened order = open();
-    sound(server.post(order.path + "/confirmation", "{\"payment\":\"own-1\"}"));
+    succeeded(server.post(order.path + "/confirmation", "{\"payment\":\"own-1\"}"));
     return order;
   }
 
   /** An order that is booked and to be paid by bank transfer. */
   private Opened awaited() {
-    sound(server.put("/v1/events/shop/payment-ways", WAYS));
+    succeeded(server.put("/v1/events/shop/payment-ways", WAYS));
     Opened order = open();
-    sound(server.post(order.path + "/payment", "{\"way\":\"transfer\"}"));
+    succeeded(server.post(order.path + "/payment", "{\"way\":\"transfer\"}"));
     return order;
   }
 
   private Opened paid() {
     Opened order = confirmed();
-    sound(server.post(order.path + "/payments", "{\"payment\":\"own-1\"}"));
+    succeeded(server.post(order.path + "/payments", "{\"payment\":\"own-1\"}"));
     return order;
   }
 
   private Opened cancelled() {
     Opened order = paid();
-    sound(server.post(order.path + "/cancellation", "{}"));
+    succeeded(server.post(order.path + "/cancellation", "{}"));
     return order;
   }
 
   private Opened paidAndCancelled() {
     Opened order = open();
-    sound(server.post(order.path + "/payment", order.paying()));
-    sound(server.post(order.path + "/cancellation", "{}"));
+    succeeded(server.post(order.path + "/payment", order.paying()));
+    succeeded(server.post(order.path + "/cancellation", "{}"));
     return order;
-  }
-
-  private static Response sound(Response response) {
-    if (response.status() >= 300) {
-      throw new AssertionError("it was refused: " + response);
-    }
-    return response;
   }
 }
