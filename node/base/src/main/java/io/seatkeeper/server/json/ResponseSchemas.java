@@ -55,7 +55,8 @@ final class ResponseSchemas {
     }
     if (fieldLimits != null) {
       schema.put("enum", List.of(fieldLimits.allowed()));
-    } else if (component.getType().isEnum() && (apiDoc == null || !apiDoc.openEnum())) {
+    } else if (ApiNames.appliesTo(component.getType())
+        && (apiDoc == null || !apiDoc.openEnum())) {
       schema.put("enum", ApiNames.allOf(component.getType()));
     }
     return schema;
@@ -85,7 +86,7 @@ final class ResponseSchemas {
   }
 
   private static String jsonTypeName(Class<?> type) {
-    if (type == String.class || type.isEnum()) {
+    if (type == String.class || ApiNames.appliesTo(type)) {
       return "string";
     }
     if (type == boolean.class || type == Boolean.class) {

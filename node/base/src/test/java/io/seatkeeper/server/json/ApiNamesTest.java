@@ -3,6 +3,7 @@ package io.seatkeeper.server.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.seatkeeper.core.command.Command.Mode;
 import io.seatkeeper.core.order.TierStatus;
 import org.junit.jupiter.api.Test;
 
@@ -16,6 +17,11 @@ class ApiNamesTest {
   void shouldReadTheWordsThatItWrites() {
     assertThat(Json.lenientType(TierStatus.class).list().fromJson("[\"on-sale\",null,\"ended\"]"))
         .containsExactly(TierStatus.ON_SALE, null, TierStatus.ENDED);
+  }
+
+  @Test
+  void shouldKeepTheJavaNamesOfOtherEnums() {
+    assertThat(Json.type(Mode.class).toJson(Mode.LIVE)).isEqualTo("\"LIVE\"");
   }
 
   @Test

@@ -75,7 +75,7 @@ class ClusterStatusTableFormatterTest {
         new ClusterReplica(
             name,
             alive,
-            ReplicaRole.LEADER,
+            "leader",
             4,
             80,
             "00000000000000aa",

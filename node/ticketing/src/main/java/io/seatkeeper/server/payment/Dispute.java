@@ -1,5 +1,6 @@
 package io.seatkeeper.server.payment;
 
+import io.seatkeeper.server.json.ApiEnum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public record Dispute(
     long openedMillis,
     @Nullable Long answerByMillis) {
   /** The status of a dispute. */
+  @ApiEnum
   public enum State {
     /** The organiser needs to respond. */
     OPEN,

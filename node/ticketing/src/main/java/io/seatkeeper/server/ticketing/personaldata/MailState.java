@@ -1,6 +1,9 @@
 package io.seatkeeper.server.ticketing.personaldata;
 
+import io.seatkeeper.server.json.ApiEnum;
+
 /** How far the delivery of an email has come. The names are stored, and shown in the API. */
+@ApiEnum
 public enum MailState {
   WAITING,
   SENT,

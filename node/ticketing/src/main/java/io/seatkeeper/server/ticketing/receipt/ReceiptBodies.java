@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.receipt;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
@@ -130,6 +131,7 @@ public final class ReceiptBodies {
       long tax,
       long total) {}
 
+  @ApiEnum
   public enum ReceiptState {
     PAID,
     UNPAID,

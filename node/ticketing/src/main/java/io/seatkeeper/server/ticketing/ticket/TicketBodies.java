@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.ticket;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.ticketing.page.TicketTexts;
@@ -185,12 +186,14 @@ public final class TicketBodies {
       @ApiDoc("Whether it has a successor. Admit its tickets only if they are on the list.")
           boolean retired) {}
 
+  @ApiEnum
   public enum TicketsState {
     VALID,
     UNPAID,
     CANCELLED
   }
 
+  @ApiEnum
   public enum ResaleStatus {
     NONE,
     OFFERED,

@@ -1,8 +1,8 @@
 package io.seatkeeper.server.api.admin.cluster;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
@@ -110,7 +110,7 @@ public final class ClusterResponses {
       @ApiDoc("The node that hosts the replica.") String node,
       @ApiDoc("Whether that node responded just now; otherwise these are its last reported values.")
           boolean heard,
-      @ApiDoc(value = "leader, follower, candidate or listener.", openEnum = true) ReplicaRole role,
+      @ApiDoc("leader, follower, candidate or listener.") String role,
       @ApiDoc("Its current term.") long term,
       @ApiDoc("The index of the last applied log entry.") long appliedIndex,
       @ApiDoc("The hash of its state at that index. Replicas at the same index have the same hash.")
@@ -236,6 +236,7 @@ public final class ClusterResponses {
           @Nullable Integer behaviour) {}
 
   /** Findings are sorted in this order, so the most severe comes first. */
+  @ApiEnum
   public enum Severity {
     CRITICAL,
     WARNING

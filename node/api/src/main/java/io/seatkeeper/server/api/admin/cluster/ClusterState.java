@@ -229,7 +229,7 @@ final class ClusterState {
   private static ReplicaReport toReplicaReport(PeerStatus.Log log) {
     return new ReplicaReport(
         log.group(),
-        log.role(),
+        log.role().word(),
         log.term(),
         log.appliedIndex(),
         String.format("%016x", log.stateHash()),

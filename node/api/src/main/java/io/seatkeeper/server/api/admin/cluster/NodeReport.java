@@ -1,7 +1,6 @@
 package io.seatkeeper.server.api.admin.cluster;
 
 import io.avaje.jsonb.Json;
-import io.seatkeeper.replication.ReplicaRole;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ public record NodeReport(
   @Json
   public record ReplicaReport(
       String shard,
-      ReplicaRole role,
+      String role,
       long term,
       long appliedIndex,
       String stateHash,

@@ -57,7 +57,7 @@ public record NodeReporter(
     FencedEvents fenced = shard.readState(NodeReporter::findFencedEvents);
     return new ReplicaReport(
         replica.shard(),
-        replica.role(),
+        replica.role().word(),
         replica.term(),
         replica.appliedIndex(),
         String.format("%016x", replica.stateHash()),

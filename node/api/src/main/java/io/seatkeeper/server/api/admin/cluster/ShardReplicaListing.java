@@ -45,7 +45,7 @@ record ShardReplicaListing(List<ClusterShard> shards) {
       ReplicaReport replica = findReplica(known, name);
       if (replica != null
           && known.node().alive()
-          && replica.role() == ReplicaRole.LEADER
+          && replica.role().equals(ReplicaRole.LEADER.word())
           && (leading == null || replica.term() > leading.term())) {
         leader = known.node().name();
         leading = replica;

@@ -5,6 +5,7 @@ import io.seatkeeper.core.command.Prices;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
@@ -162,11 +163,13 @@ public final class RunBodies {
       @ApiDoc("The reason for a rejection.") @Nullable String detail,
       @ApiDoc("The labels or keys that a rejection is about.") @Nullable List<String> objects) {}
 
+  @ApiEnum
   enum DateLock {
     PAST,
     CANCELLED
   }
 
+  @ApiEnum
   enum DateResult {
     CHANGED,
     UNCHANGED,

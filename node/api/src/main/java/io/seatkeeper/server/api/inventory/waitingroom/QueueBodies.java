@@ -12,6 +12,7 @@ import io.seatkeeper.core.waitingroom.DrawSeedChain;
 import io.seatkeeper.core.waitingroom.QueueDraw;
 import io.seatkeeper.server.api.inventory.salesrules.TierAvailability;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.Base64Url;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.ticketing.waitingroom.ProofOfWork;
@@ -250,6 +251,7 @@ public final class QueueBodies {
         .orElse(null);
   }
 
+  @ApiEnum
   enum QueueState {
     OFF,
     SOON,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.QuorumStatus.Member;
-import io.seatkeeper.replication.ReplicaRole;
 import io.seatkeeper.replication.placement.FaultTolerance;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.Check;
 import io.seatkeeper.server.api.admin.cluster.ClusterResponses.ClusterNode;
@@ -23,9 +22,9 @@ class ClusterHealthChecksTest {
   private final List<NodeReplicas> nodes =
       new ArrayList<>(
           List.of(
-              known(node("n1", true, true, ROOM), copy(ReplicaRole.LEADER, 5_000, "a")),
-              known(node("n2", true, true, ROOM), copy(ReplicaRole.FOLLOWER, 5_000, "a")),
-              known(node("n3", true, true, ROOM), copy(ReplicaRole.FOLLOWER, 4_990, "b"))));
+              known(node("n1", true, true, ROOM), copy("leader", 5_000, "a")),
+              known(node("n2", true, true, ROOM), copy("follower", 5_000, "a")),
+              known(node("n3", true, true, ROOM), copy("follower", 4_990, "b"))));
 
   private List<QuorumStatus> votes = List.of(votes("n1", "n2", "n3"));
 
@@ -72,7 +71,7 @@ class ClusterHealthChecksTest {
         ready ? null : "It waits for a vote.");
   }
 
-  private static ReplicaReport copy(ReplicaRole role, long index, String hash, String... fenced) {
+  private static ReplicaReport copy(String role, long index, String hash, String... fenced) {
     return new ReplicaReport(
         "s1",
         role,
@@ -122,14 +121,14 @@ class ClusterHealthChecksTest {
 
   @Test
   void shouldFindAShardWithoutALeader() {
-    nodes.set(0, known(nodes.getFirst().node(), copy(ReplicaRole.CANDIDATE, 5_000, "a")));
+    nodes.set(0, known(nodes.getFirst().node(), copy("candidate", 5_000, "a")));
 
     assertFound("no-leader", Severity.CRITICAL, "s1", "There is no leader for s1");
   }
 
   @Test
   void shouldNotTakeTheWordOfALeaderThatIsGone() {
-    nodes.set(0, known(node("n1", false, false, ROOM), copy(ReplicaRole.LEADER, 5_000, "a")));
+    nodes.set(0, known(node("n1", false, false, ROOM), copy("leader", 5_000, "a")));
 
     assertThat(checks()).extracting(Check::check).containsExactly("no-leader", "member-silent");
   }
@@ -155,53 +154,53 @@ class ClusterHealthChecksTest {
 
   @Test
   void shouldFindACopyThatLacksMuch() {
-    nodes.set(2, known(nodes.getLast().node(), copy(ReplicaRole.FOLLOWER, 3_999, "b")));
+    nodes.set(2, known(nodes.getLast().node(), copy("follower", 3_999, "b")));
 
     assertFound("replica-lags", Severity.WARNING, "n3", "n3 is 1,001 entries behind on s1");
   }
 
   @Test
   void shouldFindCopiesThatDifferAtTheSameEntry() {
-    nodes.set(1, known(nodes.get(1).node(), copy(ReplicaRole.FOLLOWER, 5_000, "c")));
+    nodes.set(1, known(nodes.get(1).node(), copy("follower", 5_000, "c")));
 
     assertFound("state-differs", Severity.CRITICAL, "s1", "n1 and n2 have diverging states of s1");
   }
 
   @Test
   void shouldFindAMemberThatIsNotHeard() {
-    nodes.set(2, known(node("n3", false, false, ROOM), copy(ReplicaRole.FOLLOWER, 4_990, "b")));
+    nodes.set(2, known(node("n3", false, false, ROOM), copy("follower", 4_990, "b")));
 
     assertFound("member-silent", Severity.WARNING, "n3", "not responded for 42 s");
   }
 
   @Test
   void shouldFindANodeThatIsNotReadyUnlessItWasToldToDrain() {
-    nodes.set(1, known(node("n2", true, false, true, true, ROOM), copy(ReplicaRole.FOLLOWER, 5_000, "a")));
-    nodes.set(2, known(node("n3", true, false, ROOM), copy(ReplicaRole.FOLLOWER, 4_990, "b")));
+    nodes.set(1, known(node("n2", true, false, true, true, ROOM), copy("follower", 5_000, "a")));
+    nodes.set(2, known(node("n3", true, false, ROOM), copy("follower", 4_990, "b")));
 
     assertFound("node-not-ready", Severity.WARNING, "n3", "n3 is not ready. It waits for a vote.");
   }
 
   @Test
   void shouldFindAClockThatIsNotTrusted() {
-    nodes.set(2, known(node("n3", true, true, false, false, ROOM), copy(ReplicaRole.FOLLOWER, 4_990, "b")));
+    nodes.set(2, known(node("n3", true, true, false, false, ROOM), copy("follower", 4_990, "b")));
 
     assertFound("clock-not-trusted", Severity.WARNING, "n3", "wall clock");
   }
 
   @Test
   void shouldFindADiskThatIsNearlyFull() {
-    nodes.set(2, known(node("n3", true, true, 4L << 30), copy(ReplicaRole.FOLLOWER, 4_990, "b")));
+    nodes.set(2, known(node("n3", true, true, 4L << 30), copy("follower", 4_990, "b")));
     assertFound("disk-nearly-full", Severity.WARNING, "n3", "4,096 MiB of 102,400 MiB");
 
-    nodes.set(2, known(node("n3", true, true, 255L << 20), copy(ReplicaRole.FOLLOWER, 4_990, "b")));
+    nodes.set(2, known(node("n3", true, true, 255L << 20), copy("follower", 4_990, "b")));
     assertFound("disk-nearly-full", Severity.CRITICAL, "n3", "255 MiB");
   }
 
   @Test
   void shouldFindAnEventThatHasStoppedItselfOnce() {
-    nodes.set(0, known(nodes.getFirst().node(), copy(ReplicaRole.LEADER, 5_000, "a", "opera")));
-    nodes.set(1, known(nodes.get(1).node(), copy(ReplicaRole.FOLLOWER, 5_000, "a", "opera")));
+    nodes.set(0, known(nodes.getFirst().node(), copy("leader", 5_000, "a", "opera")));
+    nodes.set(1, known(nodes.get(1).node(), copy("follower", 5_000, "a", "opera")));
 
     assertFound("event-fenced", Severity.CRITICAL, "opera", "Event opera on s1");
   }
