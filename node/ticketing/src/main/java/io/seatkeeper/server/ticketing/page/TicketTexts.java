@@ -73,10 +73,6 @@ public final class TicketTexts {
     };
   }
 
-  public String ticket() {
-    return text("ticket.ticket");
-  }
-
   public String testNotice() {
     return text("ticket.test");
   }

@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.receipt;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import io.seatkeeper.server.payment.method.NamedPaymentMethod;
@@ -26,8 +27,7 @@ public final class ReceiptBodies {
               "`unpaid`: a receipt will be issued once the payment arrives. `none`: nothing was"
                   + " paid for. `deferred`: the order is paid, and its receipts will be issued once"
                   + " the seller has a name.")
-          @FieldLimits(allowed = {"paid", "unpaid", "none", "deferred"})
-          String state,
+          ReceiptState state,
       @ApiDoc("The outstanding amount, in minor units.") long toPay,
       @ApiDoc("ISO 4217.") String currency,
       @ApiDoc("The number of decimal places in an amount.") int currencyDigits,
@@ -123,4 +123,12 @@ public final class ReceiptBodies {
       long net,
       long tax,
       long total) {}
+
+  @ApiEnum
+  public enum ReceiptState {
+    PAID,
+    UNPAID,
+    NONE,
+    DEFERRED
+  }
 }

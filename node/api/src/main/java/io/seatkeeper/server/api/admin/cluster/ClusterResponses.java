@@ -2,6 +2,7 @@ package io.seatkeeper.server.api.admin.cluster;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.server.json.ApiDoc;
+import io.seatkeeper.server.json.ApiEnum;
 import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.ResponseSchema;
 import java.util.List;
@@ -138,7 +139,7 @@ public final class ClusterResponses {
                   + " member-silent, node-not-ready, clock-not-trusted, disk-nearly-full,"
                   + " event-fenced, fault-tolerance-reduced.")
           String check,
-      @ApiDoc("critical or warning.") String severity,
+      @ApiDoc(value = "critical or warning.", openEnum = true) Severity severity,
       @ApiDoc("The shard, node or event.") String subject,
       @ApiDoc("A one-sentence description of the problem.") String summary) {}
 
@@ -233,4 +234,11 @@ public final class ClusterResponses {
       @ApiDoc("Its build version.") @Nullable String version,
       @ApiDoc("The highest feature version that its build supports.")
           @Nullable Integer behaviour) {}
+
+  /** Findings are sorted in this order, so the most severe comes first. */
+  @ApiEnum
+  public enum Severity {
+    CRITICAL,
+    WARNING
+  }
 }

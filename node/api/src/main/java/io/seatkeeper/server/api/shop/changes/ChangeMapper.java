@@ -18,10 +18,10 @@ import io.seatkeeper.server.api.inventory.context.EventAuditLog;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangeData;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.ChangedPlace;
 import io.seatkeeper.server.api.shop.changes.ChangeBodies.WorkspaceChange;
-import io.seatkeeper.server.api.shop.orders.OrderMapper;
 import io.seatkeeper.server.cache.BoundedCache;
 import io.seatkeeper.server.cache.BoundedMap;
 import io.seatkeeper.server.cell.CellMoves;
+import io.seatkeeper.server.json.ApiNames;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Locale;
@@ -100,7 +100,7 @@ final class ChangeMapper {
                   describeOrder(shard, change, order.order())
                       .map(DepartedEvent.Order::shopReference)
                       .orElse(null),
-                  OrderMapper.formatState(order.state()),
+                  ApiNames.of(order.state()),
                   order.total(),
                   null,
                   null,
@@ -184,7 +184,7 @@ final class ChangeMapper {
       case OPEN -> "opened";
       case CAPTURED -> "paid";
       case CONFIRMED, FAILED, EXPIRED, CANCELLED, VOIDED, REFUND_DUE, REFUNDED ->
-          OrderMapper.formatState(state);
+          ApiNames.of(state);
     };
   }
 

@@ -192,16 +192,12 @@ public final class TillStore {
 
   /** Opens a till; a repeated id returns the existing one. */
   Till open(String workspace, String id, NewTill wanted) throws InterruptedException {
-    KeptTill till =
+    KeptTill newTill =
         new KeptTill(wanted.name(), wanted.currency(), wanted.change(), now(), null, 0, null);
-    try {
-      tills.store(workspace, id, 0, till);
-    } catch (ProblemException rejected) {
-      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
-        throw rejected;
-      }
-      till = tills.get(workspace, id).record();
-    }
+    boolean created =
+        CommandDispatcher.tryRun(
+            () -> tills.store(workspace, id, 0, newTill), Rejection.PAPER_CHANGED);
+    KeptTill till = created ? newTill : tills.get(workspace, id).record();
     return toBody(id, till, Objects.requireNonNullElse(till.sums(), TillSums.NONE));
   }
 
@@ -248,12 +244,8 @@ public final class TillStore {
   void claimOrder(String workspace, String order, String till, Way way)
       throws InterruptedException {
     Collected wanted = new Collected(till, way.apiName());
-    try {
-      collected.store(workspace, order, 0, wanted);
-    } catch (ProblemException rejected) {
-      if (!rejected.problem().is(Rejection.PAPER_CHANGED)) {
-        throw rejected;
-      }
+    if (!CommandDispatcher.tryRun(
+        () -> collected.store(workspace, order, 0, wanted), Rejection.PAPER_CHANGED)) {
       Versioned<Collected> first = collected.get(workspace, order);
       if (!first.record().till().equals(till)) {
         throw Problem.of(

@@ -1,0 +1,16 @@
+package io.seatkeeper.server.ticketing.personaldata;
+
+import io.seatkeeper.server.json.ApiEnum;
+
+/** How far the delivery of an email has come. The names are stored, and shown in the API. */
+@ApiEnum
+public enum MailState {
+  WAITING,
+  SENT,
+
+  /** The mail server has rejected it permanently. */
+  REFUSED,
+
+  /** It was no longer needed, or a limit has held it back. */
+  DROPPED
+}
