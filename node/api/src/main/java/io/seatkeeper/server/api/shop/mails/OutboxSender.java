@@ -4,7 +4,6 @@ import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.coordination.WorkerPool;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.shop.mails.MailBackoff.Delay;
-import io.seatkeeper.server.auth.Session;
 import io.seatkeeper.server.cell.CellMove;
 import io.seatkeeper.server.cell.CellMoves;
 import io.seatkeeper.server.mail.EmailMessage;
