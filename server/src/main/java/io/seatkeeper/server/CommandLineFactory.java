@@ -16,7 +16,6 @@ import io.seatkeeper.testbed.cli.OnsaleCommand;
 import io.seatkeeper.testbed.cli.SimulateCommand;
 import io.seatkeeper.testbed.draw.VerifyQueueDrawCommand;
 import io.seatkeeper.testbed.history.LinearizabilityCheckCommand;
-import io.seatkeeper.testbed.night.OnSaleSimulationCommand;
 import io.seatkeeper.testbed.rehearsal.RehearseCommand;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -84,7 +83,6 @@ public final class CommandLineFactory {
         LinearizabilityCheckCommand.class,
         VerifyQueueDrawCommand.class,
         SimulateCommand.class,
-        OnSaleSimulationCommand.class,
         BenchCommand.class,
         ClusterCommand.class,
         RehearseCommand.class,

@@ -1,7 +1,6 @@
 package io.seatkeeper.systemtests;
 
 import io.seatkeeper.server.json.Base64Url;
-import io.seatkeeper.testbed.night.QueuePollingInterval;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -26,6 +25,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class CachedCrowd implements AutoCloseable {
 
   private static final long TICK_MILLIS = 20;
+
+  /** How often the page polls far from the head of the queue; a hidden tab waits longer. */
+  static final int POLL_MILLIS = 5000;
+
+  static final int POLL_SPREAD_MILLIS = 10_000;
+  static final int HIDDEN_FACTOR = 2;
 
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final HttpClient reading;
@@ -80,8 +85,7 @@ final class CachedCrowd implements AutoCloseable {
 
   private Future<?> look(int person) {
     long millis =
-        (QueuePollingInterval.SELDOM_MILLIS + random.nextLong(QueuePollingInterval.SPREAD_MILLIS))
-            * (person % 2 == 0 ? 1 : QueuePollingInterval.HIDDEN);
+        (POLL_MILLIS + random.nextLong(POLL_SPREAD_MILLIS)) * (person % 2 == 0 ? 1 : HIDDEN_FACTOR);
     return ask(reading, HttpMethod.GET, line, "", looks)
         .onComplete(_ -> vertx.setTimer(millis, _ -> look(person)));
   }

@@ -2,9 +2,10 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,17 +35,20 @@ class LineBenchTest {
             "--windows",
             "1",
             "--people",
-            "500",
-            "--json")) {
+            "500")) {
       assertThat(bench.process().waitFor(2, TimeUnit.MINUTES)).isTrue();
 
-      // On the tests' class path the log's library says something first.
-      JsonObject figures = new JsonObject(bench.output().lines().toList().getLast());
-      assertThat(figures.getJsonObject("joins").getLong("perSecond")).isPositive();
-      assertThat(figures.getJsonObject("joins").getLong("barePerSecond")).isPositive();
-      assertThat(figures.getJsonObject("looks").getDouble("share")).isPositive();
-      assertThat(figures.getLong("people")).isGreaterThanOrEqualTo(500);
-      assertThat(figures.getLong("logEntries")).isBetween(1L, figures.getLong("people"));
+      String rate = "[1-9][\\d,]*";
+      assertThat(bench.output())
+          .containsPattern("joins: " + rate + " a second .* the bare handler " + rate)
+          .containsPattern("looks: " + rate + " a second .* the bare handler " + rate);
+      Matcher growth =
+          Pattern.compile("(\\d+) people who joined .* and (\\d+) entries")
+              .matcher(bench.output().replace(",", ""));
+      assertThat(growth.find()).isTrue();
+      long people = Long.parseLong(growth.group(1));
+      assertThat(people).isGreaterThanOrEqualTo(500);
+      assertThat(Long.parseLong(growth.group(2))).isBetween(1L, people);
     }
   }
 }

@@ -2,7 +2,6 @@ package io.seatkeeper.systemtests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,7 +23,6 @@ class PurchaseBenchTest {
   void shouldCompletePurchasesOnEachSystem() throws Exception {
     RequiredProgram.postgres().path();
     RequiredProgram.haproxy().path();
-    RequiredProgram.k6().path();
     try (Program bench =
         Program.start(
             folder,
@@ -32,9 +30,7 @@ class PurchaseBenchTest {
             "purchase",
             "--purchases=100",
             "--turns=1",
-            "--warm=1",
-            "--k6=" + Repository.path("deploy/k6/purchase.js"),
-            "--pending-mails=200")) {
+            "--warm=1")) {
       bench.awaitEnd(0, Duration.ofMinutes(6));
 
       assertThat(bench.output())
@@ -43,15 +39,13 @@ class PurchaseBenchTest {
           .containsPattern("seatkeeper1" + NUMBER.repeat(4))
           .containsPattern("haproxy3" + NUMBER.repeat(4))
           .containsPattern("gateway3" + NUMBER.repeat(4))
-          .containsPattern("k6" + NUMBER.repeat(5))
           .containsPattern("service1" + NUMBER.repeat(3))
-          .containsPattern("service3" + NUMBER.repeat(3))
-          .contains("ms without pending emails");
+          .containsPattern("service3" + NUMBER.repeat(3));
     }
   }
 
   @Test
-  void shouldPayForBothWorkloadsInFiveRequests() throws Exception {
+  void shouldPayForBothWorkloadsWithoutFetchingTickets() throws Exception {
     RequiredProgram.postgres().path();
     try (Program bench =
         Program.start(
@@ -61,7 +55,6 @@ class PurchaseBenchTest {
             "--system=postgres,service1,seatkeeper1",
             "--workload=random,best",
             "--paid-only",
-            "--five-requests",
             "--purchases=100",
             "--turns=1",
             "--warm=0")) {
@@ -69,7 +62,7 @@ class PurchaseBenchTest {
 
       assertThat(bench.output())
           .contains("Random seats", "Best available seats", "seatkeeper1 against postgres")
-          .containsPattern("token" + NUMBER.repeat(2))
+          .containsPattern("start" + NUMBER.repeat(2))
           .doesNotContain("tickets");
     }
   }

@@ -15,19 +15,18 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("long")
 @Timeout(400)
 class ScaleBenchTest {
-  private static final String NUMBER = " +-?\\d+\\.\\d";
+  private static final String FIGURE = " -?[\\d,.]+( \\(.+?\\))?†? \\|";
 
   @TempDir private Path folder;
 
   @Test
-  void shouldMeasureEachNode() throws Exception {
+  void shouldMeasureTheBusiestNodeAndAllNodes() throws Exception {
     RequiredProgram.haproxy().path();
     try (Program bench =
-        Program.start(
-            folder, "bench", "scale", "--nodes=3", "--shards=1", "--purchases=50", "--settle=0")) {
+        Program.start(folder, "bench", "report", "--quick", "scale")) {
       bench.awaitEnd(0, Duration.ofMinutes(6));
 
-      assertThat(bench.output()).containsPattern("(?m)^ +3" + NUMBER.repeat(6) + "$");
+      assertThat(bench.output()).containsPattern("(?m)^\\| 3 nodes \\|" + FIGURE.repeat(2) + "$");
     }
   }
 }

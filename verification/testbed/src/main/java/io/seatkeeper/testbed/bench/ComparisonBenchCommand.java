@@ -1,18 +1,14 @@
 package io.seatkeeper.testbed.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
-import io.seatkeeper.testbed.comparison.BenchWorkload;
 import io.seatkeeper.testbed.comparison.BenchmarkedSystemKind;
 import io.seatkeeper.testbed.comparison.ComparisonBench;
 import io.seatkeeper.testbed.comparison.ComparisonReport;
 import io.seatkeeper.testbed.harness.NodeLauncher;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +24,9 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false,
     description = {
-      "Benchmarks Seatkeeper against a PostgreSQL table (with a pool of 16 connections), Redis"
-          + " scripts (appendfsync always) and a bare HTTP handler that does no work. All run on"
-          + " this machine, each in its own directory, and run the same workload in turn.",
+      "Benchmarks Seatkeeper against a PostgreSQL table (with a pool of 16 connections) and Redis"
+          + " scripts (appendfsync always). All run on this machine, and take turns. Each client"
+          + " holds and releases two random seats out of 50,000.",
       "postgres3 has two standbys and responds once one of them has the change on disk. It is"
           + " compared with three nodes, the other systems with one.",
       "Requires PostgreSQL and Redis (Debian: apt install postgresql redis-server) and an otherwise"
@@ -42,18 +38,10 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
   private static final int MAX_CLIENTS = 5_000;
 
   @Option(
-      names = "--work",
-      split = ",",
-      paramLabel = "WORK",
-      defaultValue = "random2,bestAvailable2",
-      description = "Workloads to run: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
-  private List<BenchWorkload> works = new ArrayList<>();
-
-  @Option(
       names = "--system",
       split = ",",
       paramLabel = "SYSTEM",
-      defaultValue = "postgres,postgres3,redis,seatkeeper1,seatkeeper3,bare",
+      defaultValue = "postgres,postgres3,redis,seatkeeper1,seatkeeper3",
       description = "Systems to benchmark (default: ${DEFAULT-VALUE}).")
   private List<BenchmarkedSystemKind> systems = new ArrayList<>();
 
@@ -88,32 +76,12 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
   private long warmSeconds;
 
   @Option(
-      names = "--on-schedule",
-      description =
-          "Also measures each system at half its peak throughput, with requests sent at a fixed"
-              + " rate (open loop). This shows the latency that users would see.")
-  private boolean onSchedule;
-
-  @Option(
-      names = "--ask-leader",
-      description =
-          "Sends requests only to the leader of three nodes, as with PostgreSQL's primary. By"
-              + " default, clients use all three.")
-  private boolean askLeader;
-
-  @Option(
       names = "--earlier",
       paramLabel = "JAR",
       description =
           "Also benchmarks one node of another build, to show the effect of a change. With --system"
               + " earlier3, three nodes.")
   private @Nullable Path earlier;
-
-  @Option(
-      names = "--json",
-      paramLabel = "FILE",
-      description = "Also writes the results to this file.")
-  private @Nullable Path json;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -131,14 +99,11 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
     }
     ComparisonBench.Options options =
         new ComparisonBench.Options(
-            works.stream().distinct().toList(),
             systems.stream().distinct().toList(),
             clients.stream().distinct().toList(),
             seconds,
             windows,
             warmSeconds,
-            onSchedule,
-            askLeader,
             earlier == null ? ProgramClasspath.STARTERS : ProgramClasspath.at(earlier));
     return NodeLauncher.runCommand(
         "seatkeeper-disk-",
@@ -155,9 +120,6 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
               Runtime.getRuntime().availableProcessors(),
               Math.min(before, after),
               Math.max(before, after));
-          if (json != null) {
-            Files.writeString(json, report.json() + "\n", UTF_8);
-          }
           return ExitCode.OK;
         });
   }

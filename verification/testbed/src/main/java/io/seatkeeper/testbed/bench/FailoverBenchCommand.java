@@ -9,7 +9,6 @@ import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -61,11 +60,6 @@ public final class FailoverBenchCommand implements Callable<Integer> {
       description = "Warm-up time (default: ${DEFAULT-VALUE}).")
   private long warmSeconds;
 
-  @Option(
-      names = "--json",
-      description = "Prints the results as one JSON line; other output goes to standard error.")
-  private boolean json;
-
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--runs", runs, 1, 1_000);
@@ -76,15 +70,14 @@ public final class FailoverBenchCommand implements Callable<Integer> {
 
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
-    Consumer<String> progress = json ? System.err::println : System.out::println;
     long diskWritesPerSecond = FsyncProbe.durableWritesPerSecond(launcher.folder());
     LocalCluster cluster =
-        launcher.prepareCluster(nodes, 1, ClusterProcessFactory.PROCESSES, progress);
-    progress.accept("Starting " + nodes + " nodes ...");
+        launcher.prepareCluster(nodes, 1, ClusterProcessFactory.PROCESSES, System.out::println);
+    System.out.println("Starting " + nodes + " nodes ...");
     cluster.start();
     FailoverReport report =
-        FailoverBench.measure(cluster, runs, freeze, warmSeconds, diskWritesPerSecond, progress);
-    System.out.println(json ? report.json() : report.text());
+        FailoverBench.measure(cluster, runs, freeze, warmSeconds, diskWritesPerSecond, System.out::println);
+    System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

@@ -1,8 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.testbed.load.Median;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 
@@ -59,30 +57,6 @@ record FailoverReport(
         cores,
         diskWritesPerSecond,
         ok() ? "as promised" : "NOT AS PROMISED");
-  }
-
-  String json() {
-    return new JsonObject()
-        .put("nodes", nodes)
-        .put("cores", cores)
-        .put("diskWritesPerSecond", diskWritesPerSecond)
-        .put("kills", gapsJson(kills))
-        .put("transfers", gapsJson(transfers))
-        .put("ok", ok())
-        .encode();
-  }
-
-  private static JsonObject gapsJson(List<Double> millis) {
-    JsonArray all = new JsonArray();
-    millis.forEach(gap -> all.add(rounded(gap)));
-    return new JsonObject()
-        .put("medianMs", rounded(Median.of(millis)))
-        .put("maxMs", rounded(max(millis)))
-        .put("gapsMs", all);
-  }
-
-  private static double rounded(double millis) {
-    return Math.round(millis * 10) / 10.0;
   }
 
   private static double max(List<Double> values) {

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.DoubleSupplier;
 
 /**
  * Overloads a node. It first sends as many buyers as the node can serve, to find the peak rate of
@@ -56,7 +55,6 @@ public final class OverloadBench {
    * @param seconds the duration of an overload phase
    * @param turns measurements at three times the peak
    * @param tenfoldTurns measurements at ten times the peak
-   * @param compete whether another program takes half of the node's core
    */
   public record Options(
       int nodeCore,
@@ -65,13 +63,12 @@ public final class OverloadBench {
       int seconds,
       int turns,
       int tenfoldTurns,
-      int connections,
-      boolean compete) {}
+      int connections) {}
 
   /** Every overload phase of a run, at three and at ten times the peak. */
-  public record Turns(int cores, double competingShare, List<Phase> three, List<Phase> ten) {
+  public record Turns(int cores, List<Phase> three, List<Phase> ten) {
     OverloadReport medians() {
-      return new OverloadReport(cores, competingShare, Phase.median(three), Phase.median(ten));
+      return new OverloadReport(cores, Phase.median(three), Phase.median(ten));
     }
   }
 
@@ -87,14 +84,10 @@ public final class OverloadBench {
     new PinnedCpuCore(options.loadCore()).pinThisProcess();
     List<String> onNodeCore = new PinnedCpuCore(options.nodeCore()).commandPrefix();
     BenchNode node = launcher.startNode(onNodeCore, "-Xmx4096m", "");
-    DoubleSupplier competingShare = () -> 0;
-    if (options.compete()) {
-      competingShare = launcher.cleanup().add(CpuLoadProcess.start(onNodeCore))::coreShare;
-    }
-    return measure(cores, node.process(), node.secretKey(), competingShare);
+    return measure(cores, node.process(), node.secretKey());
   }
 
-  private Turns measure(int cores, NodeProcess node, String key, DoubleSupplier competingShare)
+  private Turns measure(int cores, NodeProcess node, String key)
       throws OnSaleException, IOException, InterruptedException {
     try (EventSetup setup = new EventSetup(node.url(), key)) {
       setup.importDrawing(CHART, BenchmarkVenue.drawing("House", PLACES));
@@ -125,7 +118,7 @@ public final class OverloadBench {
       for (int turn = 0; turn < options.tenfoldTurns(); turn++) {
         ten.add(measureOverload(node, generator, atOnce, 10));
       }
-      return new Turns(cores, competingShare.getAsDouble(), three, ten);
+      return new Turns(cores, three, ten);
     }
   }
 

@@ -6,7 +6,6 @@ import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -76,16 +75,6 @@ public final class OverloadBenchCommand implements Callable<Integer> {
               + " when all are busy.")
   private int connections;
 
-  @Option(
-      names = "--compete",
-      description = "Runs a competing process that constantly uses half of the node's core.")
-  private boolean compete;
-
-  @Option(
-      names = "--json",
-      description = "Prints the results as one JSON line; other output goes to standard error.")
-  private boolean json;
-
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--node-core", nodeCore, 0, 1_023);
@@ -99,12 +88,11 @@ public final class OverloadBenchCommand implements Callable<Integer> {
 
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
-    Consumer<String> progress = json ? System.err::println : System.out::println;
     OverloadBench.Options options =
         new OverloadBench.Options(
-            nodeCore, loadCore, warmSeconds, seconds, turns, 1, connections, compete);
-    OverloadReport report = new OverloadBench(options, launcher, progress).measure().medians();
-    System.out.println(json ? report.json() : report.text());
+            nodeCore, loadCore, warmSeconds, seconds, turns, 1, connections);
+    OverloadReport report = new OverloadBench(options, launcher, System.out::println).measure().medians();
+    System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

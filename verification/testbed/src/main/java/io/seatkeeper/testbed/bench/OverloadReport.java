@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.testbed.load.OpenLoopStatistics;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -10,11 +9,10 @@ import java.util.Locale;
  * The results of the overload benchmark.
  *
  * @param cores of the machine; the node had one
- * @param competingShare of the node's core that another program took meanwhile
  * @param three three times as many people as buy the most seats
  * @param ten ten times as many, which needs a waiting room and has no targets
  */
-public record OverloadReport(int cores, double competingShare, Phase three, Phase ten) {
+public record OverloadReport(int cores,  Phase three, Phase ten) {
   private static final double OF_BEST = 0.85;
 
   /** The node's live heap and resident memory. */
@@ -83,40 +81,6 @@ public record OverloadReport(int cores, double competingShare, Phase three, Phas
       return during.buyers().unanswered() == 0
           && during.rejections().withoutRetryAfter() == 0
           && during.errors() == 0;
-    }
-
-    private JsonObject json() {
-      OpenLoopStatistics.Buyers people = during.buyers();
-      return new JsonObject()
-          .put("limitHoldsPerSecond", 0)
-          .put("offeredPerSecond", Math.round(people.offeredPerSecond()))
-          .put("sentPerSecond", Math.round(people.arrivedPerSecond()))
-          .put("donePerSecond", Math.round(during.seatsPerSecond()))
-          .put("ofBest", Math.round(100 * shareOfPeak()) / 100.0)
-          .put("gotThrough", people.completed())
-          .put("gaveUp", people.gaveUp())
-          .put("holdsEnded", people.holdsEnded())
-          .put("stillInLine", people.stillQueued())
-          .put("unanswered", people.unanswered())
-          .put("refusedPerSecond", Math.round(during.rejections().perSecond()))
-          .put("refusedSilently", during.rejections().withoutRetryAfter())
-          .put("bookingsRefused", during.rejections().ofBookings())
-          .put("otherwise", during.errors())
-          .put("calmP99Ms", before.holds().p99Millis())
-          .put("doneP50Ms", during.holds().p50Millis())
-          .put("doneP99Ms", during.holds().p99Millis())
-          .put("preparedP99Ms", during.preparedHoldP99Millis())
-          .put("bookingP99Ms", during.bookings().p99Millis())
-          .put("refusedP99Ms", during.rejections().p99Millis())
-          .put("refusedOnceSentP99Ms", during.rejections().onceSentP99Millis())
-          .put("normalAfterSeconds", normalAfterSeconds())
-          .put("heapMegabytesBefore", megabytes(memory.heapBytesBefore()))
-          .put("heapMegabytesAfter", megabytes(memory.heapBytesAfter()))
-          .put("rssMegabytesBefore", megabytes(memory.rssBytesBefore()))
-          .put("rssMegabytesAfter", megabytes(memory.rssBytesAfter()))
-          .put("loadThreadShare", Math.round(100 * during.sender().threadShare()) / 100.0)
-          .put("loadLateP99Ms", during.sender().lateP99Millis())
-          .put("loadWasLimit", during.senderWasLimit());
     }
 
     public double shareOfPeak() {
@@ -191,35 +155,16 @@ public record OverloadReport(int cores, double competingShare, Phase three, Phas
   }
 
   String text() {
-    String competing =
-        competingShare > 0
-            ? String.format(
-                Locale.ROOT,
-                ", of which another program took %.0f %% all the time",
-                100 * competingShare)
-            : "";
     return String.format(
         Locale.ROOT,
-        "Best on one of %d cores%s: %,.0f seats/s%nThree times as many people%n%s%nTen times as"
+        "Best on one of %d cores: %,.0f seats/s%nThree times as many people%n%s%nTen times as"
             + " many people%n%s%nAt three times: %.0f %% of the peak (target %.0f %%), %s",
         cores,
-        competing,
         bestSeatsPerSecond(),
         three.text(),
         ten.text(),
         100 * three.shareOfPeak(),
         100 * OF_BEST,
         three.answeredEverybody() ? "every buyer answered" : "not every buyer answered");
-  }
-
-  String json() {
-    return new JsonObject()
-        .put("cores", cores)
-        .put("peakPerSecond", Math.round(bestSeatsPerSecond()))
-        .put("competingShare", Math.round(100 * competingShare) / 100.0)
-        .put("ok", ok())
-        .put("three", three.json())
-        .put("ten", ten.json())
-        .encode();
   }
 }

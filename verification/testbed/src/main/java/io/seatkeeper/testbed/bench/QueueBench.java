@@ -109,7 +109,6 @@ public final class QueueBench {
     progress.accept("Until " + options.people() + " have joined ...");
     atNode.joinUpTo(joinedBefore + options.people());
     return new QueueBenchReport(
-        options.clients(),
         joins,
         polls,
         new QueueBenchReport.Growth(

@@ -6,7 +6,6 @@ import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -72,11 +71,6 @@ public final class QueueBenchCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}).")
   private long people;
 
-  @Option(
-      names = "--json",
-      description = "Prints the results as one JSON line; other output goes to standard error.")
-  private boolean json;
-
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--clients", clients, 1, 6_000);
@@ -90,13 +84,12 @@ public final class QueueBenchCommand implements Callable<Integer> {
 
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
-    Consumer<String> progress = json ? System.err::println : System.out::println;
     QueueBenchReport report =
         new QueueBench(
                 new QueueBench.Options(clients, joiners, seconds, windows, warmSeconds, people),
-                progress)
+                System.out::println)
             .measure(launcher);
-    System.out.println(json ? report.json() : report.text());
+    System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

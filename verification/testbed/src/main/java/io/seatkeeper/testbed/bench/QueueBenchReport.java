@@ -2,13 +2,12 @@ package io.seatkeeper.testbed.bench;
 
 import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
 /** Queue join and poll rates, compared with a baseline handler that does no work. */
-public record QueueBenchReport(int clients, Pair joins, Pair polls, Growth growth) {
+public record QueueBenchReport(Pair joins, Pair polls, Growth growth) {
   static final double JOIN_TARGET = 0.4;
   static final double POLL_TARGET = 0.8;
 
@@ -59,28 +58,5 @@ public record QueueBenchReport(int clients, Pair joins, Pair polls, Growth growt
         median(pair.bare(), Measurement::serverMicros),
         pair.shareOfBaseline(),
         wanted);
-  }
-
-  String json() {
-    return new JsonObject()
-        .put("clients", clients)
-        .put("joins", json(joins))
-        .put("looks", json(polls))
-        .put("people", growth.people())
-        .put("heapBytes", growth.heapBytes())
-        .put("logEntries", growth.logEntries())
-        .put("ok", ok())
-        .encode();
-  }
-
-  private static JsonObject json(Pair pair) {
-    return new JsonObject()
-        .put("perSecond", Math.round(median(pair.node(), Measurement::perSecond)))
-        .put("p50Ms", median(pair.node(), Measurement::p50Millis))
-        .put("p99Ms", median(pair.node(), Measurement::p99Millis))
-        .put("serverMicros", median(pair.node(), Measurement::serverMicros))
-        .put("bareMicros", median(pair.bare(), Measurement::serverMicros))
-        .put("barePerSecond", Math.round(median(pair.bare(), Measurement::perSecond)))
-        .put("share", Math.round(pair.shareOfBaseline() * 1000) / 1000.0);
   }
 }

@@ -6,7 +6,6 @@ import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -41,11 +40,6 @@ public final class WatchersBenchCommand implements Callable<Integer> {
       description = "How long to sell while they watch (default: ${DEFAULT-VALUE}).")
   private int seconds;
 
-  @Option(
-      names = "--json",
-      description = "Prints the results as one JSON line; other output goes to standard error.")
-  private boolean json;
-
   @Override
   public Integer call() throws InterruptedException {
     NumberBounds.check("--watchers", watchers, 1, 25_000);
@@ -55,9 +49,8 @@ public final class WatchersBenchCommand implements Callable<Integer> {
 
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
-    Consumer<String> progress = json ? System.err::println : System.out::println;
-    WatchersReport report = new WatchersBench(launcher, watchers, seconds, progress).measure();
-    System.out.println(json ? report.json() : report.text());
+    WatchersReport report = new WatchersBench(launcher, watchers, seconds, System.out::println).measure();
+    System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }
 }

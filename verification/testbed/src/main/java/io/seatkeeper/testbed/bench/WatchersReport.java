@@ -1,6 +1,5 @@
 package io.seatkeeper.testbed.bench;
 
-import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 
 /**
@@ -42,17 +41,5 @@ record WatchersReport(Usage usage, long logBytes, boolean alive) {
         usage.residentBytes() / (1024 * 1024),
         logBytes,
         alive ? "" : ", and ended");
-  }
-
-  String json() {
-    return new JsonObject()
-        .put("watchers", usage.watchers())
-        .put("told", usage.upToDate())
-        .put("heapBytesEach", usage.heapBytesEach())
-        .put("residentBytes", usage.residentBytes())
-        .put("logBytes", logBytes)
-        .put("alive", alive)
-        .put("ok", ok())
-        .encode();
   }
 }

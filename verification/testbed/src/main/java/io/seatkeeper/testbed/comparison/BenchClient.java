@@ -3,19 +3,18 @@ package io.seatkeeper.testbed.comparison;
 import java.io.IOException;
 import java.util.SplittableRandom;
 
-/** A benchmark client that repeats one workload, one request at a time. */
+/** A benchmark client that holds and releases random seats, one request at a time. */
 final class BenchClient {
   private static final byte[] NOTHING = {};
 
   private final long number;
-  private final BenchWorkload workload;
   private final SplittableRandom random;
   private Step step = Step.HOLD;
   private int firstSeat;
   private int secondSeat;
   private byte[] holdToken = NOTHING;
 
-  /** The intended send time of the current request. */
+  /** When the current request was queued. */
   long dueNanos;
 
   private enum Step {
@@ -25,9 +24,8 @@ final class BenchClient {
   }
 
   /** The number must be positive, and unique among the system's clients. */
-  BenchClient(long number, BenchWorkload workload) {
+  BenchClient(long number) {
     this.number = number;
-    this.workload = workload;
     this.random = new SplittableRandom(number);
   }
 
@@ -43,11 +41,6 @@ final class BenchClient {
     return secondSeat;
   }
 
-  void assignSeats(int first, int second) {
-    firstSeat = first;
-    secondSeat = second;
-  }
-
   byte[] holdToken() {
     return holdToken;
   }
@@ -61,9 +54,6 @@ final class BenchClient {
   }
 
   <R> R nextRequest(BenchProtocol<R> benchProtocol) {
-    if (workload == BenchWorkload.ECHO) {
-      return benchProtocol.encodePing();
-    }
     if (holdToken.length == 0) {
       R first = benchProtocol.encodeTokenRequest();
       if (first != null) {
@@ -72,15 +62,12 @@ final class BenchClient {
       }
     }
     if (step == Step.RELEASE) {
-      return benchProtocol.encodeRelease(workload.venue(), this);
+      return benchProtocol.encodeRelease(this);
     }
-    if (workload == BenchWorkload.BEST_AVAILABLE2) {
-      return benchProtocol.encodeHoldBest(workload.venue(), this);
-    }
-    firstSeat = random.nextInt(workload.seats());
+    firstSeat = random.nextInt(BenchVenueLayout.SEATS);
     // Another one: any of the others with the same chance.
-    secondSeat = (firstSeat + 1 + random.nextInt(workload.seats() - 1)) % workload.seats();
-    return benchProtocol.encodeHold(workload.venue(), this);
+    secondSeat = (firstSeat + 1 + random.nextInt(BenchVenueLayout.SEATS - 1)) % BenchVenueLayout.SEATS;
+    return benchProtocol.encodeHold(this);
   }
 
   /**
@@ -101,14 +88,7 @@ final class BenchClient {
     if (step == Step.RELEASE && !granted) {
       throw new IOException("seats that were held could not be released");
     }
-    if (workload == BenchWorkload.SOLD_OUT && granted) {
-      throw new IOException("seats that were sold could be held");
-    }
-    boolean holds = step == Step.HOLD && granted && workload != BenchWorkload.ECHO;
-    if (holds && workload == BenchWorkload.BEST_AVAILABLE2) {
-      benchProtocol.readBestSeats(this);
-    }
-    step = holds ? Step.RELEASE : Step.HOLD;
+    step = step == Step.HOLD && granted ? Step.RELEASE : Step.HOLD;
     return true;
   }
 }

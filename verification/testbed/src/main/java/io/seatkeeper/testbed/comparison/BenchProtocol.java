@@ -22,14 +22,9 @@ interface BenchProtocol<R> {
     throw new IllegalStateException("nobody has to enter");
   }
 
-  R encodeHold(BenchVenueLayout layout, BenchClient benchClient);
+  R encodeHold(BenchClient benchClient);
 
-  R encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient);
-
-  R encodeRelease(BenchVenueLayout layout, BenchClient benchClient);
-
-  /** Encodes a request that costs the system almost nothing. */
-  R encodePing();
+  R encodeRelease(BenchClient benchClient);
 
   /** Whether the request was shed without effect. */
   default boolean isOverloaded() {
@@ -42,6 +37,4 @@ interface BenchProtocol<R> {
    * @throws IOException on any other response
    */
   boolean isGranted() throws IOException;
-
-  void readBestSeats(BenchClient benchClient) throws IOException;
 }

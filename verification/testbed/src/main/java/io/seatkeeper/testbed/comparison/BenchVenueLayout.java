@@ -8,27 +8,14 @@ import io.vertx.core.json.JsonObject;
 /**
  * The venue layout used by every system: 500 rows of 100 seats, with the best seats at the front.
  */
-public enum BenchVenueLayout {
-  /** Seats are chosen one by one. */
-  SHOW("show"),
-  /** Everybody wants the best. */
-  HOT("hot"),
-  /** All seats are sold. */
-  GONE("gone");
+public final class BenchVenueLayout {
+  /** Names the event, the table or the keys. */
+  static final String KEY = "show";
 
   public static final int SEATS = 50_000;
   public static final int SEATS_A_ROW = 100;
 
-  private final String key;
-
-  BenchVenueLayout(String key) {
-    this.key = key;
-  }
-
-  /** Names the event, the table or the keys. */
-  String key() {
-    return key;
-  }
+  private BenchVenueLayout() {}
 
   /** Returns the label of a seat, numbered from 0. */
   public static String seatLabel(int seat) {

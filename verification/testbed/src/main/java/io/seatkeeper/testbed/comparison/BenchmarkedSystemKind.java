@@ -8,7 +8,6 @@ public enum BenchmarkedSystemKind {
   REDIS("redis"),
   SEATKEEPER1("seatkeeper1"),
   SEATKEEPER3("seatkeeper3"),
-  BARE("bare"),
   /** One node of another build. */
   EARLIER("earlier"),
   /** Three nodes of another build. */
@@ -24,7 +23,7 @@ public enum BenchmarkedSystemKind {
   BenchmarkedSystemKind counterpart() {
     return switch (this) {
       case POSTGRES3, SEATKEEPER3, EARLIER3 -> SEATKEEPER3;
-      case POSTGRES, REDIS, SEATKEEPER1, BARE, EARLIER -> SEATKEEPER1;
+      case POSTGRES, REDIS, SEATKEEPER1, EARLIER -> SEATKEEPER1;
     };
   }
 

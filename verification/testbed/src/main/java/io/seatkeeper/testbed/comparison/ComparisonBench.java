@@ -34,24 +34,18 @@ public final class ComparisonBench {
    *
    * @param clients concurrency levels, each measured separately
    * @param seconds the duration of a window
-   * @param windows per system, workload and concurrency level
-   * @param warmSeconds the minimum warm-up per system, over all workloads
-   * @param onSchedule whether to also measure in an open loop, at half the peak rate
-   * @param askLeader whether clients send requests only to the leader
+   * @param windows per system and concurrency level
+   * @param warmSeconds the minimum warm-up per system
    * @param earlier the other build to compare with
    */
   public record Options(
-      List<BenchWorkload> works,
       List<BenchmarkedSystemKind> systems,
       List<Integer> clients,
       long seconds,
       int windows,
       long warmSeconds,
-      boolean onSchedule,
-      boolean askLeader,
       ProgramClasspath earlier) {
     public Options {
-      works = List.copyOf(works);
       systems = List.copyOf(systems);
       clients = List.copyOf(clients);
     }
@@ -76,20 +70,14 @@ public final class ComparisonBench {
       }
     }
     ComparisonReport report = new ComparisonReport();
-    for (BenchWorkload workload : options.works()) {
-      for (int clients : options.clients()) {
-        progress.accept(workload + ", " + clients + " clients ...");
-        for (int window = 0; window < options.windows(); window++) {
-          for (BenchmarkedSystem benchmarkedSystem : peers) {
-            Window measured =
-                measureWindow(benchmarkedSystem, workload, clients, options.seconds(), 0);
-            report.add(
-                new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, 0), measured);
-          }
+    for (int clients : options.clients()) {
+      progress.accept(clients + " clients ...");
+      for (int window = 0; window < options.windows(); window++) {
+        for (BenchmarkedSystem system : peers) {
+          report.add(
+              new ComparisonReport.Run(system.kind(), clients),
+              measureWindow(system, clients, options.seconds()));
         }
-      }
-      if (options.onSchedule()) {
-        measureOnSchedule(peers, workload, most, report);
       }
     }
     return report;
@@ -100,15 +88,12 @@ public final class ComparisonBench {
       throws IOException, InterruptedException {
     progress.accept("Warming up " + benchmarkedSystem.kind() + " ...");
     long roundSeconds = Math.min(ROUND_SECONDS, options.warmSeconds());
-    long eachSeconds = Math.ceilDiv(roundSeconds, options.works().size());
     long seconds = 0;
     long compilingPercent;
     do {
       CpuMeter meter = new CpuMeter(benchmarkedSystem.processes());
-      for (BenchWorkload workload : options.works()) {
-        measureWindow(benchmarkedSystem, workload, clients, eachSeconds, 0);
-        seconds += eachSeconds;
-      }
+      measureWindow(benchmarkedSystem, clients, roundSeconds);
+      seconds += roundSeconds;
       compilingPercent = (long) (100 * meter.compilingShare());
     } while (seconds < options.warmSeconds()
         || (compilingPercent > CALM_PERCENT && seconds < MAX_WARM_FACTOR * options.warmSeconds()));
@@ -119,41 +104,16 @@ public final class ComparisonBench {
     }
   }
 
-  private void measureOnSchedule(
-      List<BenchmarkedSystem> peers, BenchWorkload workload, int clients, ComparisonReport report)
-      throws IOException, InterruptedException {
-    progress.accept(workload + ", on schedule at half of the most ...");
-    for (int window = 0; window < options.windows(); window++) {
-      for (BenchmarkedSystem benchmarkedSystem : peers) {
-        double half = Math.round(report.peakPerSecond(workload, benchmarkedSystem.kind()) / 2);
-        Window measured =
-            measureWindow(benchmarkedSystem, workload, clients, options.seconds(), half);
-        report.add(
-            new ComparisonReport.Run(workload, benchmarkedSystem.kind(), clients, half), measured);
-      }
-    }
-  }
-
-  private Window measureWindow(
-      BenchmarkedSystem benchmarkedSystem,
-      BenchWorkload workload,
-      int clients,
-      long seconds,
-      double perSecond)
+  private Window measureWindow(BenchmarkedSystem benchmarkedSystem, int clients, long seconds)
       throws IOException, InterruptedException {
     long firstNumber = nextNumber;
     nextNumber += clients;
     try {
-      return ComparisonLoadGenerator.measure(
-          benchmarkedSystem, workload, clients, firstNumber, seconds, perSecond);
+      return ComparisonLoadGenerator.measure(benchmarkedSystem, clients, firstNumber, seconds);
     } catch (IOException e) {
       throw new IOException(
           benchmarkedSystem.kind()
-              + " could not be measured with "
-              + workload
-              + ": "
-              + e.getMessage(),
-          e);
+              + " could not be measured: " + e.getMessage(), e);
     }
   }
 
@@ -164,14 +124,13 @@ public final class ComparisonBench {
       case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2, cleanup);
       case REDIS -> RedisServer.start(FreePort.any(), cleanup);
       case SEATKEEPER1 ->
-          BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, false, cleanup);
+          BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, cleanup);
       case SEATKEEPER3 ->
           BenchmarkedSeatkeeper.start(
-              kind, 3, ProgramClasspath.STARTERS, options.askLeader(), cleanup);
-      case BARE -> BaselineHttpServer.startProcess(FreePort.any(), cleanup);
-      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), false, cleanup);
+              kind, 3, ProgramClasspath.STARTERS, cleanup);
+      case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), cleanup);
       case EARLIER3 ->
-          BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), options.askLeader(), cleanup);
+          BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), cleanup);
     };
   }
 }

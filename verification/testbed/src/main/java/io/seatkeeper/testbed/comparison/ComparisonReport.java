@@ -1,12 +1,8 @@
 package io.seatkeeper.testbed.comparison;
 
-import static io.seatkeeper.testbed.load.LoadReport.rounded;
-
 import io.seatkeeper.testbed.comparison.ComparisonLoadGenerator.Window;
 import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
 import io.seatkeeper.testbed.load.Median;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,17 +14,7 @@ import java.util.function.ToDoubleFunction;
 public final class ComparisonReport {
   private final Map<Run, List<Window>> windows = new LinkedHashMap<>();
 
-  /**
-   * The key of a measurement.
-   *
-   * @param onSchedulePerSecond the open-loop request rate; 0 for a closed loop
-   */
-  record Run(
-      BenchWorkload work, BenchmarkedSystemKind system, int clients, double onSchedulePerSecond) {
-    boolean onSchedule() {
-      return onSchedulePerSecond > 0;
-    }
-  }
+  record Run(BenchmarkedSystemKind system, int clients) {}
 
   void add(Run run, Window window) {
     windows.computeIfAbsent(run, _ -> new ArrayList<>()).add(window);
@@ -43,27 +29,18 @@ public final class ComparisonReport {
     return Median.of(measured.stream().map(figure::applyAsDouble).toList());
   }
 
-  /** Returns a system's closed-loop windows. */
-  public List<Measurement> turns(BenchWorkload work, BenchmarkedSystemKind system, int clients) {
-    return windows.getOrDefault(new Run(work, system, clients, 0), List.of()).stream()
+  /** Returns a system's windows. */
+  public List<Measurement> turns(BenchmarkedSystemKind system, int clients) {
+    return windows.getOrDefault(new Run(system, clients), List.of()).stream()
         .map(Window::load)
         .toList();
-  }
-
-  /** Returns a system's peak rate over all concurrency levels. */
-  double peakPerSecond(BenchWorkload work, BenchmarkedSystemKind system) {
-    return windows.keySet().stream()
-        .filter(run -> run.work() == work && run.system() == system && !run.onSchedule())
-        .mapToDouble(run -> median(run, Measurement::perSecond))
-        .max()
-        .orElse(0);
   }
 
   public String text() {
     StringBuilder text = new StringBuilder();
     String title = "";
     for (Run run : windows.keySet()) {
-      String newTitle = title(run);
+      String newTitle = run.clients() + " clients";
       if (!newTitle.equals(title)) {
         title = newTitle;
         text.append(String.format(Locale.ROOT, "%n%s%n", title));
@@ -85,19 +62,8 @@ public final class ComparisonReport {
     return text.toString().stripTrailing();
   }
 
-  private static String title(Run run) {
-    return run.work()
-        + (run.onSchedule()
-            ? ", on schedule at half of the most"
-            : ", " + run.clients() + " clients")
-        + " ("
-        + run.work().description()
-        + ")";
-  }
-
   private String formatRow(Run run) {
-    Run own =
-        new Run(run.work(), run.system().counterpart(), run.clients(), run.onSchedulePerSecond());
+    Run own = new Run(run.system().counterpart(), run.clients());
     double ratio = median(own, Measurement::perSecond) / median(run, Measurement::perSecond);
     return String.format(
         Locale.ROOT,
@@ -128,37 +94,5 @@ public final class ComparisonReport {
             entry.millis(),
             entry.requests(),
             entry.switches());
-  }
-
-  public String json() {
-    JsonArray results = new JsonArray();
-    JsonArray onSchedule = new JsonArray();
-    windows.keySet().forEach(run -> (run.onSchedule() ? onSchedule : results).add(json(run)));
-    JsonObject report = new JsonObject().put("results", results);
-    if (!onSchedule.isEmpty()) {
-      report.put("onSchedule", onSchedule);
-    }
-    return report.encodePrettily();
-  }
-
-  private JsonObject json(Run run) {
-    JsonObject figures =
-        new JsonObject()
-            .put("work", run.work().toString())
-            .put("system", run.system().toString())
-            .put("clients", run.clients())
-            .put("perSecond", rounded(median(run, Measurement::perSecond), 1))
-            .put("p50Ms", rounded(median(run, Measurement::p50Millis), 3))
-            .put("p99Ms", rounded(median(run, Measurement::p99Millis), 3))
-            .put("cpuMicros", rounded(median(run, Measurement::serverMicros), 1))
-            .put("loadCpuMicros", rounded(median(run, Measurement::loadMicros), 1));
-    LogEntryCost entry = medianEntryCost(run);
-    if (!entry.equals(LogEntryCost.NONE)) {
-      figures
-          .put("entryCpuMs", rounded(entry.millis(), 3))
-          .put("entryRequests", rounded(entry.requests(), 1))
-          .put("entrySwitches", rounded(entry.switches(), 1));
-    }
-    return figures;
   }
 }

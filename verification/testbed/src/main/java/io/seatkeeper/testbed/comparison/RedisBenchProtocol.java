@@ -21,21 +21,7 @@ final class RedisBenchProtocol implements BenchProtocol<ByteBuffer>, ResponsePar
       "if redis.call('GET', KEYS[1]) ~= ARGV[1] or redis.call('GET', KEYS[2]) ~= ARGV[1] then"
           + " return 0 end redis.call('DEL', KEYS[1], KEYS[2]) return 1";
 
-  /** The free seats in order, and a key for each seat that is held. */
-  static final String HOLD_BEST =
-      "local best = redis.call('ZPOPMIN', KEYS[1], 2) "
-          + "if #best < 4 then return 'none' end "
-          + "redis.call('SET', KEYS[1] .. best[1], ARGV[1]) "
-          + "redis.call('SET', KEYS[1] .. best[3], ARGV[1]) return best[1] .. ' ' .. best[3]";
-
-  static final String RELEASE_BEST =
-      "local first = KEYS[1] .. ARGV[2] local second = KEYS[1] .. ARGV[3] "
-          + "if redis.call('GET', first) ~= ARGV[1] or redis.call('GET', second) ~= ARGV[1] then"
-          + " return 0 end redis.call('DEL', first, second) "
-          + "redis.call('ZADD', KEYS[1], ARGV[2], ARGV[2], ARGV[3], ARGV[3]) return 1";
-
   private static final int MAX_BYTES = 4 * 1024;
-  private static final byte[] PING = "*1\r\n$4\r\nPING\r\n".getBytes(ISO_8859_1);
 
   private final byte[] bytes = new byte[MAX_BYTES];
   private final ByteBuffer response = ByteBuffer.wrap(bytes);
@@ -43,53 +29,32 @@ final class RedisBenchProtocol implements BenchProtocol<ByteBuffer>, ResponsePar
   private final Scripts scripts;
 
   /** The digests by which Redis knows the scripts. */
-  record Scripts(String hold, String release, String holdBest, String releaseBest) {}
+  record Scripts(String hold, String release) {}
 
   RedisBenchProtocol(Scripts scripts) {
     this.scripts = scripts;
   }
 
   @Override
-  public ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient) {
-    return encodeForSeats(scripts.hold(), layout, benchClient);
+  public ByteBuffer encodeHold(BenchClient benchClient) {
+    return encodeForSeats(scripts.hold(), benchClient);
   }
 
   @Override
-  public ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient) {
-    return encodeScriptCall(
-        scripts.holdBest(), "1", layout.key(), String.valueOf(benchClient.number()));
-  }
-
-  @Override
-  public ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient) {
-    return layout == BenchVenueLayout.HOT
-        ? encodeScriptCall(
-            scripts.releaseBest(),
-            "1",
-            layout.key(),
-            String.valueOf(benchClient.number()),
-            String.valueOf(benchClient.firstSeat()),
-            String.valueOf(benchClient.secondSeat()))
-        : encodeForSeats(scripts.release(), layout, benchClient);
-  }
-
-  @Override
-  public ByteBuffer encodePing() {
-    return buffer.clear().put(PING).flip();
+  public ByteBuffer encodeRelease(BenchClient benchClient) {
+    return encodeForSeats(scripts.release(), benchClient);
   }
 
   private ByteBuffer encodeForSeats(
-      String script, BenchVenueLayout layout, BenchClient benchClient) {
-    return encodeScriptCall(
+      String script, BenchClient benchClient) {
+    writeCommand(
+        buffer.clear(),
+        "EVALSHA",
         script,
         "2",
-        layout.key() + benchClient.firstSeat(),
-        layout.key() + benchClient.secondSeat(),
+        BenchVenueLayout.KEY + benchClient.firstSeat(),
+        BenchVenueLayout.KEY + benchClient.secondSeat(),
         String.valueOf(benchClient.number()));
-  }
-
-  private ByteBuffer encodeScriptCall(String script, String... arguments) {
-    writeCommand(buffer.clear(), "EVALSHA", script, arguments);
     return buffer.flip();
   }
 
@@ -141,16 +106,6 @@ final class RedisBenchProtocol implements BenchProtocol<ByteBuffer>, ResponsePar
       throw new IOException("Redis answered " + responseText().strip());
     }
     return !(bytes[0] == ':' && bytes[1] == '0');
-  }
-
-  @Override
-  public void readBestSeats(BenchClient benchClient) throws IOException {
-    String[] lines = responseText().split("\r\n", -1);
-    String[] seats = lines.length < 2 ? new String[0] : lines[1].split(" ", -1);
-    if (seats.length != 2) {
-      throw new IOException("Redis has no seats left: " + responseText().strip());
-    }
-    benchClient.assignSeats(Integer.parseInt(seats[0]), Integer.parseInt(seats[1]));
   }
 
   @Override

@@ -19,10 +19,6 @@ import java.util.List;
  * response is sent.
  */
 final class RedisServer {
-  /** A venue whose seats are all free, and one whose seats are all sold. */
-  private static final String FILL =
-      "for seat = 0, ARGV[1] - 1 do redis.call('ZADD', ARGV[2], seat, seat) "
-          + "redis.call('SET', ARGV[3] .. seat, 'sold') end return 1";
 
   private static final int MAX_BYTES = 4 * 1024;
 
@@ -40,7 +36,7 @@ final class RedisServer {
     cleanup.add(server);
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     PortWaiter.await("Redis", server, address, _ -> {});
-    RedisBenchProtocol.Scripts scripts = loadSeatsAndScripts(address);
+    RedisBenchProtocol.Scripts scripts = loadScripts(address);
     return new BenchmarkedServer(
         BenchmarkedSystemKind.REDIS,
         List.of(server),
@@ -69,23 +65,12 @@ final class RedisServer {
         "0");
   }
 
-  private static RedisBenchProtocol.Scripts loadSeatsAndScripts(InetSocketAddress address)
+  private static RedisBenchProtocol.Scripts loadScripts(InetSocketAddress address)
       throws IOException {
     try (SocketChannel channel = SocketChannel.open(address)) {
-      String seats = String.valueOf(BenchVenueLayout.SEATS);
-      sendCommand(
-          channel,
-          "EVAL",
-          FILL,
-          "0",
-          seats,
-          BenchVenueLayout.HOT.key(),
-          BenchVenueLayout.GONE.key());
       return new RedisBenchProtocol.Scripts(
           loadScript(channel, RedisBenchProtocol.HOLD),
-          loadScript(channel, RedisBenchProtocol.RELEASE),
-          loadScript(channel, RedisBenchProtocol.HOLD_BEST),
-          loadScript(channel, RedisBenchProtocol.RELEASE_BEST));
+          loadScript(channel, RedisBenchProtocol.RELEASE));
     }
   }
 

@@ -10,11 +10,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
-import java.util.EnumMap;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Seatkeeper's API, as a shop's server uses it. */
@@ -33,8 +29,6 @@ final class SeatkeeperBenchProtocol implements BenchProtocol<ByteBuffer> {
   private static final byte[] BETWEEN = ascii("\",\"");
   private static final byte[] HELD_END = ascii("\"],\"ignoreChannels\":true}");
   private static final byte[] RELEASED_END = ascii("\"]}");
-  private static final byte[] BEST =
-      ascii("\",\"bestAvailable\":{\"count\":2},\"ignoreChannels\":true}");
   private static final byte[] NOT_FREE = ascii("\"code\":\"OBJECT_NOT_FREE\"");
   private static final byte[][] LABELS = new byte[BenchVenueLayout.SEATS][];
 
@@ -47,9 +41,8 @@ final class SeatkeeperBenchProtocol implements BenchProtocol<ByteBuffer> {
   private final RawHttpResponse response = new RawHttpResponse();
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(MAX_BYTES);
   private final byte[] tokenRequest;
-  private final byte[] ping;
-  private final Map<BenchVenueLayout, byte[]> holds = new EnumMap<>(BenchVenueLayout.class);
-  private final Map<BenchVenueLayout, byte[]> releases = new EnumMap<>(BenchVenueLayout.class);
+  private final byte[] holds;
+  private final byte[] releases;
   private long requests;
 
   /** The key must be a test workspace's secret key. */
@@ -69,12 +62,9 @@ final class SeatkeeperBenchProtocol implements BenchProtocol<ByteBuffer> {
             + HexFormat.of().formatHex(name)
             + "-";
     tokenRequest = ascii("POST /v1/hold-tokens" + changing);
-    ping = ascii("GET /health/live" + headers + "\r\n\r\n");
-    for (BenchVenueLayout layout : BenchVenueLayout.values()) {
-      String event = "POST /v1/events/" + layout.key();
-      holds.put(layout, ascii(event + "/holds" + changing));
-      releases.put(layout, ascii(event + "/releases" + changing));
-    }
+    String event = "POST /v1/events/" + BenchVenueLayout.KEY;
+    holds = ascii(event + "/holds" + changing);
+    releases = ascii(event + "/releases" + changing);
   }
 
   private static byte[] ascii(String text) {
@@ -93,45 +83,27 @@ final class SeatkeeperBenchProtocol implements BenchProtocol<ByteBuffer> {
   }
 
   @Override
-  public ByteBuffer encodeHold(BenchVenueLayout layout, BenchClient benchClient) {
-    return encodeForSeats(holds, layout, benchClient, HELD_END);
+  public ByteBuffer encodeHold(BenchClient benchClient) {
+    return encodeForSeats(holds, benchClient, HELD_END);
   }
 
   @Override
-  public ByteBuffer encodeRelease(BenchVenueLayout layout, BenchClient benchClient) {
-    return encodeForSeats(releases, layout, benchClient, RELEASED_END);
-  }
-
-  @Override
-  public ByteBuffer encodeHoldBest(BenchVenueLayout layout, BenchClient benchClient) {
-    writeHeaders(
-        requestPrefix(holds, layout), TOKEN.length + benchClient.holdToken().length + BEST.length);
-    return buffer.put(TOKEN).put(benchClient.holdToken()).put(BEST).flip();
-  }
-
-  @Override
-  public ByteBuffer encodePing() {
-    return buffer.clear().put(ping).flip();
+  public ByteBuffer encodeRelease(BenchClient benchClient) {
+    return encodeForSeats(releases, benchClient, RELEASED_END);
   }
 
   private ByteBuffer encodeForSeats(
-      Map<BenchVenueLayout, byte[]> requested,
-      BenchVenueLayout layout,
+      byte[] requested,
       BenchClient benchClient,
       byte[] end) {
     byte[] first = LABELS[benchClient.firstSeat()];
     byte[] second = LABELS[benchClient.secondSeat()];
     int objects = OBJECTS.length + first.length + BETWEEN.length + second.length;
     writeHeaders(
-        requestPrefix(requested, layout),
+        requested,
         TOKEN.length + benchClient.holdToken().length + objects + end.length);
     buffer.put(TOKEN).put(benchClient.holdToken());
     return buffer.put(OBJECTS).put(first).put(BETWEEN).put(second).put(end).flip();
-  }
-
-  private static byte[] requestPrefix(
-      Map<BenchVenueLayout, byte[]> requested, BenchVenueLayout layout) {
-    return Objects.requireNonNull(requested.get(layout));
   }
 
   private void writeHeaders(byte[] request, int bodyLength) {
@@ -159,18 +131,5 @@ final class SeatkeeperBenchProtocol implements BenchProtocol<ByteBuffer> {
       throw new IOException("the node answered " + response);
     }
     return !refused;
-  }
-
-  @Override
-  public void readBestSeats(BenchClient benchClient) throws IOException {
-    List<String> labels = response.labels(2);
-    benchClient.assignSeats(parseSeatLabel(labels.getFirst()), parseSeatLabel(labels.getLast()));
-  }
-
-  private static int parseSeatLabel(String label) {
-    int dash = label.indexOf('-');
-    int row = Integer.parseInt(label, 0, dash, 10);
-    int seat = Integer.parseInt(label, dash + 1, label.length(), 10);
-    return (row - 1) * BenchVenueLayout.SEATS_A_ROW + seat - 1;
   }
 }

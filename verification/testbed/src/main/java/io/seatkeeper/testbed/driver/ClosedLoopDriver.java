@@ -39,9 +39,6 @@ public final class ClosedLoopDriver<C>
     /** Handles the transport's current response. An exception ends the run. */
     void onResponse(C client) throws IOException;
 
-    /** Queues the clients that are due. Called before each poll of a timed run. */
-    default void enqueueDue(long nowNanos) {}
-
     /** Whether a request is repeated when its connection breaks. Otherwise the run fails. */
     default boolean retriesLostRequests() {
       return false;
@@ -109,8 +106,7 @@ public final class ClosedLoopDriver<C>
   }
 
   public void runUntil(long endNanos) throws IOException {
-    for (long now = System.nanoTime(); now - endNanos < 0; now = System.nanoTime()) {
-      workload.enqueueDue(now);
+    while (System.nanoTime() - endNanos < 0) {
       poll();
     }
   }
@@ -138,11 +134,6 @@ public final class ClosedLoopDriver<C>
 
   private long loadCpuNanos() {
     return threads.getCurrentThreadCpuTime() + pool.cpuNanos();
-  }
-
-  /** The latencies of the latest window, in microseconds. */
-  public Histogram latencies() {
-    return micros;
   }
 
   /** Does nothing outside a window. */

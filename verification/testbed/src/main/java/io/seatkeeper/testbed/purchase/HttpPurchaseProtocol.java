@@ -20,7 +20,6 @@ final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
   private static final int OUTCOME_UNKNOWN = 504;
 
   private static final byte[] CAUSAL_TOKEN = "seatkeeper-token:".getBytes(UTF_8);
-  private static final byte[] HOLD_TOKEN = "\"holdToken\":\"".getBytes(UTF_8);
   private static final byte[] ORDER = "\"order\":\"".getBytes(UTF_8);
   private static final byte[] KEY = "\"key\":\"".getBytes(UTF_8);
   private static final byte[] CAPTURED = "\"state\":\"captured\"".getBytes(UTF_8);
@@ -57,16 +56,6 @@ final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
     String key = "{\"key\":\"" + purchase.orderKey + "\",";
     String request =
         switch (step) {
-          case TOKEN -> formatRequest("POST /v1/hold-tokens", "{}", step, purchase);
-          case HOLD ->
-              formatRequest("POST " + event + "/holds", seatsJson(purchase), step, purchase);
-          case RELEASE ->
-              formatRequest("POST " + event + "/releases", seatsJson(purchase), step, purchase);
-          case ORDER ->
-              formatRequest("POST " + event + "/orders", tokenJson(purchase) + "}", step, purchase);
-          case BUYER ->
-              formatRequest("PUT " + order + "/buyer", key + buyerJson(purchase), step, purchase);
-          case PAYMENT -> formatRequest("POST " + order + "/payment", key + CARD, step, purchase);
           case START ->
               formatRequest("POST " + event + "/purchases", itemsJson(purchase), step, purchase);
           case PAY ->
@@ -85,7 +74,7 @@ final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
               // The last release, which --earlier compares, takes the key only in the query.
               ("GET " + order + "/tickets?key=" + purchase.orderKey + headers)
                   + ("seatkeeper-token: " + purchase.causalToken + "\r\n\r\n");
-          case WEBHOOK, MAIL -> throw new IllegalArgumentException("not a request: " + step);
+          case HOLD, ORDER, BUYER, PAYMENT, WEBHOOK, MAIL -> throw new IllegalArgumentException("not a request: " + step);
         };
     return ByteBuffer.wrap(request.getBytes(UTF_8));
   }
@@ -96,10 +85,6 @@ final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
         + ("content-length: " + body.getBytes(UTF_8).length + "\r\n\r\n" + body);
   }
 
-  private static String tokenJson(Purchase purchase) {
-    return "{\"holdToken\":\"" + purchase.holdToken + "\"";
-  }
-
   private static String itemsJson(Purchase purchase) {
     if (purchase.workload == PurchaseWorkload.BEST) {
       return "{" + BEST_AVAILABLE;
@@ -107,15 +92,6 @@ final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
     int first = (int) (2 * (purchase.pair % Purchase.PER_EVENT));
     return ("{\"items\":[{\"label\":\"" + BenchVenueLayout.seatLabel(first))
         + ("\"},{\"label\":\"" + BenchVenueLayout.seatLabel(first + 1) + "\"}]}");
-  }
-
-  private static String seatsJson(Purchase purchase) {
-    if (purchase.workload == PurchaseWorkload.BEST) {
-      return tokenJson(purchase) + "," + BEST_AVAILABLE;
-    }
-    int first = (int) (2 * (purchase.pair % Purchase.PER_EVENT));
-    return (tokenJson(purchase) + ",\"objects\":[\"" + BenchVenueLayout.seatLabel(first) + "\",\"")
-        + (BenchVenueLayout.seatLabel(first + 1) + "\"]}");
   }
 
   private static String buyerJson(Purchase purchase) {
@@ -133,12 +109,11 @@ final class HttpPurchaseProtocol implements PurchaseProtocol<ByteBuffer> {
       throw new IOException("The step " + step + " got " + response);
     }
     switch (step) {
-      case TOKEN -> purchase.holdToken = response.stringAfter(HOLD_TOKEN);
-      case ORDER, START -> {
+      case START -> {
         purchase.order = response.stringAfter(ORDER);
         purchase.orderKey = response.stringAfter(KEY);
       }
-      case PAYMENT, PAY -> {
+      case PAY -> {
         purchase.causalToken = response.header(CAUSAL_TOKEN);
         return response.bodyContains(CAPTURED);
       }

@@ -139,7 +139,6 @@ public final class OpeningBenchCommand implements Callable<Integer> {
             Math.min(purchases, MAX_WARMING_ROUND),
             1,
             Duration.ofSeconds(warmSeconds),
-            0,
             List.of(workload),
             true,
             false);

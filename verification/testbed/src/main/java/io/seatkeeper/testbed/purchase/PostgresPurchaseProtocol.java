@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class PostgresPurchaseProtocol implements PurchaseProtocol<Transaction> {
   static final List<PurchaseStep> STEPS =
-      PurchaseStep.FIVE_REQUESTS.stream().filter(step -> step != PurchaseStep.TOKEN).toList();
+      List.of(PurchaseStep.HOLD, PurchaseStep.ORDER, PurchaseStep.BUYER, PurchaseStep.PAYMENT);
 
   private static final Statement HOLD =
       Statement.of(

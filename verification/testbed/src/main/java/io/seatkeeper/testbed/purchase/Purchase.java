@@ -31,7 +31,6 @@ final class Purchase {
   /** The number of responses to the current step. */
   int responses;
 
-  String holdToken = "";
   String order = "";
   String orderKey = "";
   String causalToken = "";

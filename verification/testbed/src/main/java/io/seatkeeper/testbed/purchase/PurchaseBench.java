@@ -8,24 +8,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
 /** Measures purchases on several systems in turns, so that the machine's changes affect all. */
 public final class PurchaseBench {
-  private static final List<PurchaseStep> HOLD_AND_RELEASE =
-      List.of(PurchaseStep.TOKEN, PurchaseStep.HOLD, PurchaseStep.RELEASE);
-
-  /** Holds in a measurement, for each purchase of a turn. */
-  private static final int HOLDS_PER_PURCHASE = 10;
 
   private static final int FEW_CLIENTS = 4;
 
   /** A system is warm when its JIT compilers take less than this share of a core. */
   private static final double WARM_SHARE = 0.1;
-
-  private static final double THOUSAND = 1e3;
 
   private final Options options;
   private final Consumer<String> progress;
@@ -35,16 +27,14 @@ public final class PurchaseBench {
    *
    * @param purchases in each measurement
    * @param warm the longest warm-up of a system
-   * @param pendingMails the backlog beside which holds are measured; 0 to skip that
    * @param paidOnly whether a measurement ends with the last payment
-   * @param eachStep whether to also measure the CPU time of each step, and the backlog
+   * @param eachStep whether to also measure the CPU time of each step
    */
   public record Options(
       int clients,
       int purchases,
       int turns,
       Duration warm,
-      int pendingMails,
       List<PurchaseWorkload> workloads,
       boolean paidOnly,
       boolean eachStep) {}
@@ -85,12 +75,6 @@ public final class PurchaseBench {
             Locale.ROOT, "  %s, %s: %,.0f paid/s", target.system(), report.workload(), paid));
     if (options.eachStep()) {
       measureSteps(target, report);
-      if (target.deployment() instanceof SeatkeeperDeployment nodes
-          && target.proxies().isEmpty()
-          && options.pendingMails() > 0
-          && report.workload() == options.workloads().getFirst()) {
-        measureBacklog(target, nodes, report);
-      }
     }
     settle(target);
   }
@@ -133,9 +117,6 @@ public final class PurchaseBench {
       load.run(
           nodes.prepare(options.purchases() / FEW_CLIENTS, options.workloads().getFirst()),
           nodes.stepsUpToPayment());
-      if (!options.paidOnly()) {
-        load.run(nodes.prepareHolds(options.purchases() / FEW_CLIENTS), HOLD_AND_RELEASE);
-      }
     }
   }
 
@@ -211,36 +192,5 @@ public final class PurchaseBench {
     CpuMeter meter = new CpuMeter(target.processes());
     phase.run();
     report.addCpu(target.system(), step, meter.microsEach(options.purchases()));
-  }
-
-  /** Compares holds without pending emails to holds while the node works off a backlog. */
-  private void measureBacklog(
-      PurchaseTarget target, SeatkeeperDeployment nodes, PurchaseReport report)
-      throws IOException, OnSaleException, InterruptedException {
-    try (PurchaseLoad load = new PurchaseLoad(target, options.clients())) {
-      double without = holdP99Millis(load, nodes);
-      report.add(target.system(), Figure.HOLD_P99_MILLIS, without);
-      nodes.mails().pause(true);
-      load.run(nodes.prepare(options.pendingMails(), report.workload()), nodes.stepsUpToPayment());
-      nodes.webhooks().await(nodes.purchases());
-      nodes.mails().pause(false);
-      double with = holdP99Millis(load, nodes);
-      report.add(target.system(), Figure.BACKLOG_HOLD_P99_MILLIS, with);
-      progress.accept(
-          String.format(
-              Locale.ROOT, "  hold p99: %.1f ms, and %.1f ms with pending emails", without, with));
-      report.add(
-          target.system(),
-          Figure.BACKLOG_LEFT,
-          (double) (nodes.purchases() - nodes.mails().received()));
-    }
-    nodes.finishPurchases();
-  }
-
-  private double holdP99Millis(PurchaseLoad load, SeatkeeperDeployment nodes)
-      throws IOException, OnSaleException, InterruptedException {
-    List<Purchase> holds = nodes.prepareHolds(HOLDS_PER_PURCHASE * options.purchases());
-    Histogram micros = load.run(holds, HOLD_AND_RELEASE).get(PurchaseStep.HOLD);
-    return Objects.requireNonNull(micros).getValueAtPercentile(99) / THOUSAND;
   }
 }

@@ -3,10 +3,8 @@ package io.seatkeeper.testbed.purchase;
 import io.seatkeeper.server.cli.CommandException;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
-import io.seatkeeper.testbed.cluster.ExecutableFinder;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.harness.NodeLauncher;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -66,19 +64,6 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
   private boolean paidOnly;
 
   @Option(
-      names = "--five-requests",
-      description =
-          "Buys from Seatkeeper in five requests: hold token, hold, order, buyer and payment.")
-  private boolean fiveRequests;
-
-  @Option(
-      names = "--service-pool",
-      paramLabel = "CONNECTIONS",
-      defaultValue = "16",
-      description = "The thin service's connections to PostgreSQL (default: ${DEFAULT-VALUE}).")
-  private int servicePool;
-
-  @Option(
       names = "--clients",
       defaultValue = "64",
       description = "Number of concurrent clients (default: ${DEFAULT-VALUE}).")
@@ -107,26 +92,10 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
   private int warmSeconds;
 
   @Option(
-      names = "--pending-mails",
-      defaultValue = "20000",
-      description =
-          "Also measures holds on one node while this many emails are pending; 0 skips that"
-              + " (default: ${DEFAULT-VALUE}).")
-  private int pendingMails;
-
-  @Option(
       names = "--earlier",
       paramLabel = "JAR",
       description = "Also benchmarks one node of another build, to show the effect of a change.")
   private @Nullable Path earlier;
-
-  @Option(
-      names = "--k6",
-      paramLabel = "SCRIPT",
-      description =
-          "Also cross-checks the load generator on seatkeeper1 with k6, which runs this scenario"
-              + " (deploy/k6/purchase.js).")
-  private @Nullable Path k6Script;
 
   @Override
   public Integer call() throws InterruptedException {
@@ -134,8 +103,6 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
     NumberBounds.check("--purchases", purchases, 1, 50_000);
     NumberBounds.check("--turns", turns, 1, 100);
     NumberBounds.check("--warm", warmSeconds, 0, 3_600);
-    NumberBounds.check("--pending-mails", pendingMails, 0, 100_000);
-    NumberBounds.check("--service-pool", servicePool, 1, 90);
     Set<PurchaseSystem> wanted = EnumSet.copyOf(systems);
     if (earlier != null) {
       wanted.add(PurchaseSystem.EARLIER);
@@ -148,17 +115,15 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
             purchases,
             turns,
             Duration.ofSeconds(warmSeconds),
-            pendingMails,
             workloads.stream().distinct().toList(),
             paidOnly,
             !paidOnly);
-    K6CrossCheck crossCheck = k6Script == null ? null : crossCheck(k6Script, options);
     return NodeLauncher.runCommand(
         "seatkeeper-disk-",
         launcher -> {
           long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
           List<PurchaseTarget> targets =
-              new PurchaseSetup(servicePool, earlier, fiveRequests, System.out::println)
+              new PurchaseSetup(earlier, System.out::println)
                   .start(wanted, launcher.cleanup());
           List<PurchaseReport> reports =
               new PurchaseBench(options, System.out::println).measure(targets);
@@ -166,13 +131,6 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
           reports.forEach(report -> System.out.println(report.text()));
           if (targets.stream().anyMatch(each -> each.deployment() instanceof PostgresDeployment)) {
             System.out.printf("%n%s%n", PurchaseReport.PEERS);
-          }
-          for (PurchaseTarget target : targets) {
-            if (crossCheck != null
-                && target.system() == PurchaseSystem.SEATKEEPER1
-                && target.deployment() instanceof SeatkeeperDeployment node) {
-              System.out.println(crossCheck.measure(target, node));
-            }
           }
           System.out.printf(
               Locale.ROOT,
@@ -182,16 +140,5 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
               Math.max(before, after));
           return ExitCode.OK;
         });
-  }
-
-  private K6CrossCheck crossCheck(Path script, PurchaseBench.Options options) {
-    if (!systems.contains(PurchaseSystem.SEATKEEPER1) || !Files.isRegularFile(script)) {
-      throw new CommandException(
-          ExitCode.USAGE, "--k6 needs an existing scenario file and the system seatkeeper1.");
-    }
-    Path k6 =
-        ExecutableFinder.find("k6")
-            .orElseThrow(() -> new CommandException(ExitCode.USAGE, "k6 is not on the PATH."));
-    return new K6CrossCheck(k6, script, options);
   }
 }

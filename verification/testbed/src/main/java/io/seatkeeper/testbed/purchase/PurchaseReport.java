@@ -51,11 +51,7 @@ public final class PurchaseReport {
     /** The share of a core that JIT compilers took until the last payment. */
     JIT_PERCENT,
     P50_MILLIS,
-    P99_MILLIS,
-    HOLD_P99_MILLIS,
-    BACKLOG_HOLD_P99_MILLIS,
-    /** Emails that were still pending after the holds. */
-    BACKLOG_LEFT
+    P99_MILLIS
   }
 
   /**
@@ -141,9 +137,6 @@ public final class PurchaseReport {
                   formatNumber(median(system, step, Figure.CPU_MICROS), 0)));
         }
       }
-      if (values.containsKey(new Key(system, null, Figure.BACKLOG_LEFT))) {
-        lines.add(formatBacklog(system));
-      }
     }
     return String.join(System.lineSeparator(), lines);
   }
@@ -172,19 +165,6 @@ public final class PurchaseReport {
         ratio,
         target,
         ratio >= target ? "met" : "missed");
-  }
-
-  private String formatBacklog(PurchaseSystem system) {
-    double without = median(system, null, Figure.HOLD_P99_MILLIS);
-    double with = median(system, null, Figure.BACKLOG_HOLD_P99_MILLIS);
-    return String.format(
-        Locale.ROOT,
-        "  hold p99: %.1f ms without pending emails, %.1f ms with %,d (%.2f x); %,.0f were left",
-        without,
-        with,
-        options.pendingMails(),
-        with / without,
-        median(system, null, Figure.BACKLOG_LEFT));
   }
 
   private static String formatNumber(double value, int decimals) {

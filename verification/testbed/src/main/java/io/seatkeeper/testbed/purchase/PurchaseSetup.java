@@ -15,11 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Starts the systems of a purchase benchmark.
  *
- * @param servicePool the thin service's connections to PostgreSQL
  * @param earlier the build of the system {@code earlier}
  */
-public record PurchaseSetup(
-    int servicePool, @Nullable Path earlier, boolean fiveRequests, Consumer<String> progress) {
+public record PurchaseSetup(@Nullable Path earlier, Consumer<String> progress) {
   /** Starts the systems, and returns a report for each workload. */
   public List<PurchaseReport> measure(
       Set<PurchaseSystem> systems, PurchaseBench.Options options, ShutdownCleanup cleanup)
@@ -40,19 +38,14 @@ public record PurchaseSetup(
           switch (system) {
             case POSTGRES -> PostgresDeployment.start(system, 0, cleanup);
             case POSTGRES3 -> PostgresDeployment.start(system, 2, cleanup);
-            case SERVICE1 -> PostgresDeployment.startService(system, 0, servicePool, cleanup);
-            case SERVICE3 -> PostgresDeployment.startService(system, 2, servicePool, cleanup);
+            case SERVICE1 -> PostgresDeployment.startService(system, 0, cleanup);
+            case SERVICE3 -> PostgresDeployment.startService(system, 2, cleanup);
             case SEATKEEPER1 -> oneNode(system, ProgramClasspath.STARTERS, cleanup);
             case EARLIER ->
                 oneNode(system, ProgramClasspath.at(Objects.requireNonNull(earlier)), cleanup);
             case HAPROXY3 -> ProxyProcesses.haproxy(Objects.requireNonNull(three), cleanup);
             case GATEWAY3 -> ProxyProcesses.gateway(Objects.requireNonNull(three), cleanup);
           });
-      if (targets.getLast().deployment() instanceof SeatkeeperDeployment nodes
-          && (fiveRequests || (system == PurchaseSystem.EARLIER && !nodes.canStartPurchases()))) {
-        progress.accept(system + " takes five requests per purchase.");
-        nodes.useFiveRequests();
-      }
     }
     return targets;
   }

@@ -5,12 +5,11 @@ import java.util.Locale;
 
 /** The steps of a purchase. */
 enum PurchaseStep {
-  TOKEN,
   HOLD,
   ORDER,
   BUYER,
   PAYMENT,
-  /** Token, hold and order in one request. */
+  /** Hold and order in one request. */
   START,
   /** Buyer and payment in one request. */
   PAY,
@@ -19,13 +18,10 @@ enum PurchaseStep {
   WEBHOOK,
   /** Sent by the server. */
   MAIL,
-  /** Ends a hold instead of a purchase. */
-  RELEASE,
   /** Not part of a purchase: joins the waiting list, with a secret key. */
   WAIT;
 
   static final List<PurchaseStep> TWO_REQUESTS = List.of(START, PAY);
-  static final List<PurchaseStep> FIVE_REQUESTS = List.of(TOKEN, HOLD, ORDER, BUYER, PAYMENT);
 
   @Override
   public String toString() {

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * @param purchases in each turn
  */
 public record ScaleBench(int shards, int warmPurchases, int purchases, int turns, Duration settle) {
-  static final int EVENTS = 8;
+  private static final int EVENTS = 8;
 
   private static final int CLIENTS = 96;
   private static final Duration REST = Duration.ofSeconds(5);

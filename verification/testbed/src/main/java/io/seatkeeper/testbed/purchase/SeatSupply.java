@@ -19,7 +19,6 @@ final class SeatSupply {
 
   private final Map<PurchaseWorkload, Event> onSale = new EnumMap<>(PurchaseWorkload.class);
 
-  /** Event 0 is for holds that are released again. */
   private long nextEvent = 1;
 
   private long purchases;

@@ -37,8 +37,6 @@ final class SeatkeeperDeployment implements Deployment {
   private final MessageSink mails;
   private final MessageSink webhooks;
   private final SeatSupply supply = new SeatSupply();
-  private List<PurchaseStep> steps = PurchaseStep.TWO_REQUESTS;
-  private boolean hasEventForHolds;
 
   private SeatkeeperDeployment(
       LocalCluster cluster,
@@ -114,7 +112,7 @@ final class SeatkeeperDeployment implements Deployment {
     return new PurchaseTarget(system, this, address, protocol, Integer.MAX_VALUE, proxies);
   }
 
-  String publicKey() throws IOException {
+  private String publicKey() throws IOException {
     return KeysFile.publicKey(cluster.keysFile());
   }
 
@@ -162,16 +160,7 @@ final class SeatkeeperDeployment implements Deployment {
 
   @Override
   public List<PurchaseStep> stepsUpToPayment() {
-    return steps;
-  }
-
-  void useFiveRequests() {
-    steps = PurchaseStep.FIVE_REQUESTS;
-  }
-
-  /** False for a build from before purchases in two requests. */
-  boolean canStartPurchases() throws IOException, OnSaleException, InterruptedException {
-    return read(urls().getFirst(), "/openapi.json").contains("startPurchase");
+    return PurchaseStep.TWO_REQUESTS;
   }
 
   String read(URI node, String path) throws IOException, OnSaleException, InterruptedException {
@@ -217,24 +206,6 @@ final class SeatkeeperDeployment implements Deployment {
     }
     return LongStream.range(0, purchases)
         .mapToObj(each -> new Purchase(each, each % events * Purchase.PER_EVENT + each / events))
-        .toList();
-  }
-
-  /** Puts an event on sale for another program, whose purchases count as prepared. */
-  String prepareEvent(int purchases) throws IOException, OnSaleException, InterruptedException {
-    String event = "other-" + prepare(purchases, PurchaseWorkload.BEST).getFirst().number;
-    putOnSale(event);
-    return event;
-  }
-
-  /** Buyers who release their seats again. */
-  List<Purchase> prepareHolds(int holds) throws IOException, OnSaleException, InterruptedException {
-    if (!hasEventForHolds) {
-      putOnSale(HttpPurchaseProtocol.eventKey(0));
-      hasEventForHolds = true;
-    }
-    return LongStream.range(0, holds)
-        .mapToObj(each -> new Purchase(each, each % Purchase.PER_EVENT))
         .toList();
   }
 

@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.report;
 
 import io.seatkeeper.testbed.bench.FailoverBench;
-import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
 import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.report.Table.Row;
@@ -15,10 +14,7 @@ final class FailoverTable {
   static List<Table> measure(RunContext run)
       throws IOException, OnSaleException, InterruptedException {
     int turns = run.size(7, 2);
-    run.progress().accept("Starting 3 nodes ...");
-    LocalCluster cluster =
-        run.launcher().prepareCluster(3, 1, ClusterProcessFactory.PROCESSES, run.progress());
-    cluster.start();
+    LocalCluster cluster = run.startCluster(3);
     FailoverBench.Gaps gaps =
         FailoverBench.measureGaps(cluster, turns, turns, turns, run.size(25, 1), run.progress());
     return List.of(

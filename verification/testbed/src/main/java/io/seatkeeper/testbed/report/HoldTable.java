@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.report;
 
 import io.seatkeeper.server.cli.ProgramClasspath;
-import io.seatkeeper.testbed.comparison.BenchWorkload;
 import io.seatkeeper.testbed.comparison.BenchmarkedSystemKind;
 import io.seatkeeper.testbed.comparison.ComparisonBench;
 import io.seatkeeper.testbed.comparison.ComparisonReport;
@@ -29,7 +28,7 @@ final class HoldTable {
       return new Row(
           label,
           CLIENTS.stream()
-              .map(clients -> report.turns(BenchWorkload.RANDOM2, system, clients))
+              .map(clients -> report.turns(system, clients))
               .map(turns -> Spread.of(turns, Measurement::perSecond))
               .toList());
     }
@@ -41,14 +40,11 @@ final class HoldTable {
       throws IOException, OnSaleException, InterruptedException {
     ComparisonBench.Options options =
         new ComparisonBench.Options(
-            List.of(BenchWorkload.RANDOM2),
             CONTENDERS.stream().map(Contender::system).toList(),
             CLIENTS,
             run.size(2, 1),
             run.size(5, 2),
             run.size(12, 0),
-            /* onSchedule= */ false,
-            /* askLeader= */ false,
             ProgramClasspath.STARTERS);
     ComparisonReport report =
         new ComparisonBench(options, run.progress()).measure(run.launcher().cleanup());

@@ -28,8 +28,7 @@ final class OverloadTable {
             run.size(10, 2),
             turns,
             turns,
-            run.size(4_000, 200),
-            /* compete= */ false);
+            run.size(4_000, 200));
     return List.of(
         table(options, new OverloadBench(options, run.launcher(), run.progress()).measure()));
   }

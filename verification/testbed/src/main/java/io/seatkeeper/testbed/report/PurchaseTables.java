@@ -17,7 +17,6 @@ import java.util.Locale;
 /** Paid and complete purchases. They share a run, because its warm-up is the longest of all. */
 final class PurchaseTables {
   private static final int CLIENTS = 64;
-  private static final int SERVICE_POOL = 16;
   private static final double MICROS_PER_MILLI = 1e3;
   private static final List<PurchaseSystem> ONE_NODE =
       List.of(PurchaseSystem.SEATKEEPER1, PurchaseSystem.POSTGRES, PurchaseSystem.SERVICE1);
@@ -34,14 +33,13 @@ final class PurchaseTables {
             run.size(2_000, 100),
             run.size(5, 2),
             Duration.ofSeconds(run.size(300, 0)),
-            0,
             List.of(PurchaseWorkload.RANDOM, PurchaseWorkload.BEST),
             /* paidOnly= */ false,
             /* eachStep= */ false);
     EnumSet<PurchaseSystem> systems = EnumSet.copyOf(ONE_NODE);
     systems.addAll(THREE_NODES);
     List<PurchaseReport> reports =
-        new PurchaseSetup(SERVICE_POOL, null, false, run.progress())
+        new PurchaseSetup(null, run.progress())
             .measure(systems, options, run.launcher().cleanup());
     PurchaseReport random = reports.getFirst();
     PurchaseReport best = reports.getLast();

@@ -1,6 +1,9 @@
 package io.seatkeeper.testbed.report;
 
+import io.seatkeeper.testbed.cluster.ClusterProcessFactory;
+import io.seatkeeper.testbed.cluster.LocalCluster;
 import io.seatkeeper.testbed.harness.NodeLauncher;
+import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
@@ -13,5 +16,15 @@ record RunContext(NodeLauncher launcher, boolean quick, Consumer<String> progres
 
   int size(int full, int tiny) {
     return quick ? tiny : full;
+  }
+
+  LocalCluster startCluster(int nodes) throws IOException, InterruptedException {
+    progress.accept("Starting " + nodes + (nodes == 1 ? " node ..." : " nodes ..."));
+    LocalCluster cluster =
+        launcher
+            .inSubfolder("of-" + nodes)
+            .prepareCluster(nodes, 1, ClusterProcessFactory.PROCESSES, progress);
+    cluster.start();
+    return cluster;
   }
 }

@@ -7,16 +7,10 @@ import org.junit.jupiter.api.Test;
 
 class FailoverReportTest {
   @Test
-  void shouldSayWhatWasMeasuredOnOneLineOfJson() {
+  void shouldReportTheMediansAndTheMachine() {
     FailoverReport report = report(List.of(900.0, 700.04, 1_200.0), List.of(20.0, 40.0));
 
     assertThat(report.ok()).isTrue();
-    assertThat(report.json())
-        .isEqualTo(
-            "{\"nodes\":3,\"cores\":2,\"diskWritesPerSecond\":5000,"
-                + "\"kills\":{\"medianMs\":900.0,\"maxMs\":1200.0,\"gapsMs\":[900.0,700.0,1200.0]},"
-                + "\"transfers\":{\"medianMs\":30.0,\"maxMs\":40.0,\"gapsMs\":[20.0,40.0]},"
-                + "\"ok\":true}");
     assertThat(report.text())
         .contains("3 killed leaders: median 900 ms", "2 planned transfers: median 30 ms")
         .contains("2 cores", "as promised");

@@ -8,7 +8,6 @@ import io.seatkeeper.testbed.load.OpenLoopStatistics.Rejections;
 import io.seatkeeper.testbed.load.OpenLoopStatistics.Responses;
 import io.seatkeeper.testbed.load.OpenLoopStatistics.Second;
 import io.seatkeeper.testbed.load.OpenLoopStatistics.Sender;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -71,15 +70,13 @@ class OverloadReportTest {
   }
 
   @Test
-  void shouldTellPeopleAndProgramsWhenTheLoadWasTheLimit() {
+  void shouldReportWhenTheLoadGeneratorWasTheLimit() {
     OpenLoopStatistics full = storm(9_100, 900, QUICK, 20_000);
 
     OverloadReport report = report(full, CALM);
 
     assertThat(report.ok()).isFalse();
     assertThat(report.text()).contains("it could not send more");
-    assertThat(new JsonObject(report.json()).getJsonObject("ten").getBoolean("loadWasLimit"))
-        .isTrue();
     assertThat(report(storm(9_100, 900, QUICK), CALM).text())
         .contains("91 % of the 10,000 around it")
         .doesNotContain("it could not send more");
@@ -99,7 +96,7 @@ class OverloadReportTest {
     OverloadReport.Memory memory =
         new OverloadReport.Memory(MEGABYTE, MEGABYTE, MEGABYTE, MEGABYTE);
     OverloadReport.Phase storm = new OverloadReport.Phase(BEST, CALM, during, after, memory);
-    return new OverloadReport(2, 0, storm, storm);
+    return new OverloadReport(2, storm, storm);
   }
 
   private static OpenLoopStatistics calm(List<Second> seconds) {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.testbed.driver.ClosedLoopDriver.Measurement;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -15,8 +14,6 @@ class QueueBenchReportTest {
     QueueBenchReport report = report(pair(100, 40, 41, 2), pair(100, 90, 80, 81));
 
     assertThat(report.ok()).isTrue();
-    assertThat(new JsonObject(report.json()).getJsonObject("joins").getDouble("share"))
-        .isEqualTo(0.4);
     assertThat(report.text()).contains("joins: 40 a second").contains("0.40 of it");
   }
 
@@ -39,7 +36,7 @@ class QueueBenchReportTest {
   }
 
   private static QueueBenchReport report(QueueBenchReport.Pair joins, QueueBenchReport.Pair looks) {
-    return new QueueBenchReport(1, joins, looks, new QueueBenchReport.Growth(1, 1, 1));
+    return new QueueBenchReport(joins, looks, new QueueBenchReport.Growth(1, 1, 1));
   }
 
   private static QueueBenchReport.Pair pair(double bare, double... node) {
