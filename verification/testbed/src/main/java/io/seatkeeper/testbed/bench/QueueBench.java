@@ -14,7 +14,6 @@ import io.seatkeeper.testbed.load.OnSaleException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,7 +99,7 @@ public final class QueueBench {
 
   private QueueBenchReport measure(
       BenchNode node, QueueLoadGenerator atNode, QueueLoadGenerator atBare)
-      throws IOException, InterruptedException {
+      throws OnSaleException, IOException, InterruptedException {
     long heapBytes = NodeMemoryProbe.liveHeapBytes(node.process().pid());
     long logEntries = readLogIndex(node);
     long joinedBefore = atNode.joinCount();
@@ -130,9 +129,10 @@ public final class QueueBench {
     return new QueueBenchReport.Pair(ofNode, ofBare);
   }
 
-  private static long readLogIndex(BenchNode node) throws IOException, InterruptedException {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      Matcher index = LOG_INDEX.matcher(node.scrapeMetrics(client));
+  private static long readLogIndex(BenchNode node)
+      throws OnSaleException, IOException, InterruptedException {
+    try (EventSetup setup = node.openSetup()) {
+      Matcher index = LOG_INDEX.matcher(setup.read("/metrics"));
       if (!index.find()) {
         throw new IOException("the node does not say how long its log is");
       }

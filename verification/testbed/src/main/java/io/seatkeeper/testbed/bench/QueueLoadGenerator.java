@@ -1,12 +1,10 @@
 package io.seatkeeper.testbed.bench;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.seatkeeper.testbed.driver.ClosedLoopDriver;
 import io.seatkeeper.testbed.driver.ProcessorTime;
 import io.seatkeeper.testbed.driver.SocketTransport;
-import io.seatkeeper.testbed.load.PaddedNumber;
-import io.seatkeeper.testbed.load.RawHttpResponse;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import io.seatkeeper.testbed.http.RawHttpResponse;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -48,17 +46,11 @@ final class QueueLoadGenerator
       throws IOException {
     this.pollers = pollers;
     processorTime = new ProcessorTime(List.of(pid));
-    String path = " /v1/events/" + event + "/line HTTP/1.1\r\nhost: localhost\r\n";
+    String path = "/v1/events/" + event + "/line";
     String body = "{\"slip\":\"" + "A".repeat(SLIP_CHARACTERS) + "\"}";
-    String head =
-        "POST"
-            + path
-            + "content-type: application/json\r\ncontent-length: "
-            + body.length()
-            + "\r\n\r\n";
-    poll = toDirectBuffer("GET" + path + "\r\n");
-    join = toDirectBuffer(head + body);
-    slipAt = head.length() + body.indexOf('A');
+    poll = encodeOnce(LoadHttpRequest.get(path), address);
+    join = encodeOnce(LoadHttpRequest.post(path, "", body), address);
+    slipAt = join.limit() - body.length() + body.indexOf('A');
     driver =
         new ClosedLoopDriver<>(
             "the server",
@@ -72,9 +64,9 @@ final class QueueLoadGenerator
     }
   }
 
-  private static ByteBuffer toDirectBuffer(String text) {
-    byte[] bytes = text.getBytes(ISO_8859_1);
-    return ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
+  private static ByteBuffer encodeOnce(LoadHttpRequest request, InetSocketAddress to) {
+    ByteBuffer bytes = request.encode(LoadHttpRequest.commonHeaders(to, ""));
+    return ByteBuffer.allocateDirect(bytes.limit()).put(bytes).flip();
   }
 
   /** Measures one window of joins or polls. */
@@ -117,8 +109,11 @@ final class QueueLoadGenerator
     if (!joining) {
       return poll.rewind();
     }
-    join.position(slipAt);
-    PaddedNumber.write(join, client.askedNanos, NUMBER_DIGITS);
+    // The time makes each slip unique.
+    long digits = client.askedNanos;
+    for (int at = slipAt + NUMBER_DIGITS - 1; at >= slipAt; at--, digits /= 10) {
+      join.put(at, (byte) ('0' + digits % 10));
+    }
     return join.rewind();
   }
 

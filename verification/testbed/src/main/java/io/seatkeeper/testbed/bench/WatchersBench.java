@@ -1,7 +1,5 @@
 package io.seatkeeper.testbed.bench;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.server.charts.DemoArena;
 import io.seatkeeper.server.cli.LocalNode;
@@ -18,9 +16,6 @@ import io.seatkeeper.testbed.load.SteadyHoldWorkload;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,12 +127,9 @@ final class WatchersBench {
     return count;
   }
 
-  private static long fetchEventVersion(URI url) throws IOException, InterruptedException {
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      HttpRequest map =
-          HttpRequest.newBuilder(url.resolve("/v1/events/" + EVENT + "/objects")).build();
-      return new JsonObject(client.send(map, BodyHandlers.ofString(UTF_8)).body())
-          .getLong("version");
+  private static long fetchEventVersion(URI url) throws OnSaleException, InterruptedException {
+    try (EventSetup visitor = new EventSetup(url, "")) {
+      return new JsonObject(visitor.read("/v1/events/" + EVENT + "/objects")).getLong("version");
     }
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.SeatChoice;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -130,11 +131,11 @@ final class DemoVenue {
           .getJsonObject("bestAvailable")
           .put("count", PARTY_SIZES.get(order % PARTY_SIZES.size()));
       buyers++;
-      setup.buy(event, purchase, buyers);
+      setup.buy(event, SeatChoice.of(purchase), buyers);
     }
   }
 
-  private String upload(String picture) throws IOException {
+  private String upload(String picture) throws OnSaleException, IOException, InterruptedException {
     return setup.uploadPicture(resource("demo/" + picture + ".jpg"));
   }
 

@@ -1,18 +1,18 @@
 package io.seatkeeper.testbed.comparison;
 
+import io.seatkeeper.testbed.load.SimulatedBuyer;
 import java.io.IOException;
 import java.util.SplittableRandom;
 
 /** A benchmark client that holds and releases random seats, one request at a time. */
 final class BenchClient {
-  private static final byte[] NOTHING = {};
 
   private final long number;
   private final SplittableRandom random;
+  private final SimulatedBuyer buyer;
   private Step step = Step.HOLD;
   private int firstSeat;
   private int secondSeat;
-  private byte[] holdToken = NOTHING;
 
   /** When the current request was queued. */
   long dueNanos;
@@ -26,6 +26,7 @@ final class BenchClient {
   /** The number must be positive, and unique among the system's clients. */
   BenchClient(long number) {
     this.number = number;
+    this.buyer = SimulatedBuyer.withSecretKey(BenchVenueLayout.KEY, "client-" + number);
     this.random = new SplittableRandom(number);
   }
 
@@ -41,12 +42,9 @@ final class BenchClient {
     return secondSeat;
   }
 
-  byte[] holdToken() {
-    return holdToken;
-  }
-
-  void setHoldToken(byte[] newPass) {
-    holdToken = newPass;
+  /** Makes the requests to Seatkeeper. */
+  SimulatedBuyer buyer() {
+    return buyer;
   }
 
   boolean hasHold() {
@@ -54,8 +52,8 @@ final class BenchClient {
   }
 
   <R> R nextRequest(BenchProtocol<R> benchProtocol) {
-    if (holdToken.length == 0) {
-      R first = benchProtocol.encodeTokenRequest();
+    if (buyer.holdToken().isEmpty()) {
+      R first = benchProtocol.encodeTokenRequest(this);
       if (first != null) {
         step = Step.ENTER;
         return first;

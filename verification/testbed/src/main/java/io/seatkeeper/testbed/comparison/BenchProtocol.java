@@ -14,7 +14,7 @@ interface BenchProtocol<R> {
   Transport<R> transport();
 
   /** Returns the request that each client sends first, once; null for none. */
-  default @Nullable R encodeTokenRequest() {
+  default @Nullable R encodeTokenRequest(BenchClient benchClient) {
     return null;
   }
 

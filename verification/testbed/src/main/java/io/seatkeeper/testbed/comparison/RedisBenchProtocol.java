@@ -74,8 +74,13 @@ final class RedisBenchProtocol implements BenchProtocol<ByteBuffer>, ResponsePar
   }
 
   @Override
-  public ByteBuffer resumeBuffer(byte[] begun) {
-    return response.clear().put(begun);
+  public void resume(byte[] received) {
+    response.clear().put(received);
+  }
+
+  @Override
+  public ByteBuffer buffer() {
+    return response;
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thousands of connections served by one thread. They are kept open and shared, as by a reverse
@@ -22,8 +23,8 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
   private final Selector selector;
   private final ResponseParser parser;
   private final Listener<P> listener;
-  private final Deque<NonBlockingConnection<P>> idle = new ArrayDeque<>();
-  private final Set<NonBlockingConnection<P>> broken = new LinkedHashSet<>();
+  private final Deque<Slot<P>> idle = new ArrayDeque<>();
+  private final Set<Slot<P>> broken = new LinkedHashSet<>();
   private int opened;
   private int count;
 
@@ -61,8 +62,10 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
     }
   }
 
-  private NonBlockingConnection<P> openOne() throws IOException {
-    return NonBlockingConnection.open(addresses.get(opened++ % addresses.size()), selector);
+  private Slot<P> openOne() throws IOException {
+    Slot<P> slot = new Slot<>(ClientConnection.open(addresses.get(opened++ % addresses.size()), 0));
+    slot.connection.register(selector, slot);
+    return slot;
   }
 
   public boolean anyIdle() {
@@ -79,11 +82,12 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
 
   /** Sends a request over a connection that is idle. */
   public void send(P client, ByteBuffer request) {
-    NonBlockingConnection<P> connection = idle.remove();
+    Slot<P> slot = idle.remove();
     try {
-      connection.send(request, client);
+      slot.client = client;
+      slot.connection.send(request);
     } catch (IOException _) {
-      broken.add(connection);
+      broken.add(slot);
     }
   }
 
@@ -94,10 +98,10 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
    */
   public void poll() throws IOException {
     selector.select(this::readResponse, 1);
-    for (NonBlockingConnection<P> connection : broken) {
-      connection.close();
+    for (Slot<P> slot : broken) {
+      slot.connection.close();
       idle.add(openOne());
-      P client = connection.detachClient();
+      P client = slot.detachClient();
       if (client != null) {
         listener.onConnectionLost(client);
       }
@@ -107,38 +111,54 @@ public final class NonBlockingConnectionPool<P> implements AutoCloseable {
 
   @SuppressWarnings("unchecked") // only this puts attachments there
   private void readResponse(SelectionKey key) {
-    NonBlockingConnection<P> connection = (NonBlockingConnection<P>) key.attachment();
+    Slot<P> slot = (Slot<P>) key.attachment();
     try {
-      if (!connection.read(parser)) {
+      if (!slot.connection.read(parser)) {
         return;
       }
-      P client = connection.detachClient();
+      P client = slot.detachClient();
       if (client == null) {
         throw new IOException("an answer to nobody");
       }
-      idle.addFirst(connection);
+      idle.addFirst(slot);
       listener.onResponse(client);
-      if (idle.peekFirst() == connection) {
+      if (idle.peekFirst() == slot) {
         // All take their turns: the node closes what is not used for long.
         idle.addLast(idle.removeFirst());
       }
     } catch (IOException _) {
-      idle.remove(connection);
-      broken.add(connection);
+      idle.remove(slot);
+      broken.add(slot);
     }
   }
 
   @Override
   public void close() {
     for (SelectionKey key : selector.keys()) {
-      if (key.attachment() instanceof NonBlockingConnection<?> connection) {
-        connection.close();
+      if (key.attachment() instanceof Slot<?> slot) {
+        slot.connection.close();
       }
     }
     try {
       selector.close();
     } catch (IOException _) {
       // Nothing is lost: nobody asks any more.
+    }
+  }
+
+  /** A connection, and the client that waits for its response. */
+  private static final class Slot<P> {
+    final ClientConnection connection;
+    @Nullable P client;
+
+    Slot(ClientConnection connection) {
+      this.connection = connection;
+    }
+
+    @Nullable P detachClient() {
+      P waiting = client;
+      client = null;
+      return waiting;
     }
   }
 }

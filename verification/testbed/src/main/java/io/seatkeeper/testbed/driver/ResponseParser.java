@@ -8,8 +8,11 @@ import java.nio.ByteBuffer;
  * tens of thousands arrive per second.
  */
 public interface ResponseParser {
-  /** Resets the buffer to a partial response, and returns it for reading the rest. */
-  ByteBuffer resumeBuffer(byte[] begun);
+  /** Starts over with the bytes of a response that have arrived so far. */
+  void resume(byte[] received);
+
+  /** A heap buffer, positioned behind the received bytes and with room for more. */
+  ByteBuffer buffer();
 
   byte[] receivedBytes();
 

@@ -48,13 +48,11 @@ record BuyerProfile(
     return chance < 80 ? 3 : chance < 94 ? 4 : 5 + random.nextInt(2);
   }
 
-  /** Returns the body of a test card payment by a buyer who is evidently not a real person. */
-  static JsonObject samplePayment(int buyer) {
+  /** Returns the name and address, as JSON, of a buyer who is evidently not a real person. */
+  static String sampleContact(int buyer) {
     String first = FIRST_NAMES.get(buyer % FIRST_NAMES.size());
     String last = LAST_NAMES.get(buyer % LAST_NAMES.size());
     String mail = (first + "." + last + buyer + "@example.org").toLowerCase(Locale.ROOT);
-    return new JsonObject()
-        .put("card", new JsonObject().put("number", "4242424242424242"))
-        .put("buyer", new JsonObject().put("name", first + " " + last).put("mail", mail));
+    return JsonObject.of("name", first + " " + last, "mail", mail).encode();
   }
 }

@@ -14,7 +14,7 @@ final class BuyerTimerWheel {
   /** More than anybody waits: 82 seconds. */
   private static final int SLOTS = 8192;
 
-  private final @Nullable OpenLoopBuyer[] slots = new OpenLoopBuyer[SLOTS];
+  private final @Nullable Arrival[] slots = new Arrival[SLOTS];
   private long slot;
   private int waiting;
 
@@ -22,13 +22,13 @@ final class BuyerTimerWheel {
     slot = Math.floorDiv(nowNanos, SLOT_NANOS);
   }
 
-  /** Schedules a buyer for {@link OpenLoopBuyer#wakeNanos}, capped at the wheel's horizon. */
-  void add(OpenLoopBuyer openLoopBuyer) {
+  /** Schedules a buyer for {@link Arrival#wakeNanos}, capped at the wheel's horizon. */
+  void add(Arrival arrival) {
     long due =
-        Math.clamp(Math.ceilDiv(openLoopBuyer.wakeNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
+        Math.clamp(Math.ceilDiv(arrival.wakeNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
     int at = (int) Math.floorMod(due, (long) SLOTS);
-    openLoopBuyer.next = slots[at];
-    slots[at] = openLoopBuyer;
+    arrival.next = slots[at];
+    slots[at] = arrival;
     waiting++;
   }
 
@@ -37,15 +37,15 @@ final class BuyerTimerWheel {
     while (slot < now) {
       slot++;
       int at = (int) Math.floorMod(slot, (long) SLOTS);
-      OpenLoopBuyer openLoopBuyer = slots[at];
+      Arrival arrival = slots[at];
       slots[at] = null;
-      while (openLoopBuyer != null) {
-        OpenLoopBuyer next = openLoopBuyer.next;
-        openLoopBuyer.next = null;
-        openLoopBuyer.dueNanos = nowNanos;
-        queue.add(openLoopBuyer);
+      while (arrival != null) {
+        Arrival next = arrival.next;
+        arrival.next = null;
+        arrival.dueNanos = nowNanos;
+        queue.add(arrival);
         waiting--;
-        openLoopBuyer = next;
+        arrival = next;
       }
     }
   }
@@ -55,17 +55,17 @@ final class BuyerTimerWheel {
   }
 
   void dropBuyersWithoutHolds() {
-    OpenLoopBuyer[] all = Arrays.copyOf(slots, SLOTS);
+    Arrival[] all = Arrays.copyOf(slots, SLOTS);
     Arrays.fill(slots, null);
     waiting = 0;
-    for (OpenLoopBuyer first : all) {
-      OpenLoopBuyer openLoopBuyer = first;
-      while (openLoopBuyer != null) {
-        OpenLoopBuyer next = openLoopBuyer.next;
-        if (openLoopBuyer.step == OpenLoopBuyer.Step.BOOKING) {
-          add(openLoopBuyer);
+    for (Arrival first : all) {
+      Arrival arrival = first;
+      while (arrival != null) {
+        Arrival next = arrival.next;
+        if (arrival.step == Arrival.Step.BOOKING) {
+          add(arrival);
         }
-        openLoopBuyer = next;
+        arrival = next;
       }
     }
   }

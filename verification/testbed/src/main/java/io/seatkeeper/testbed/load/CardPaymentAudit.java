@@ -57,7 +57,7 @@ public record CardPaymentAudit(
 
   /** Reconciles the orders, waiting up to the timeout for payments to settle. */
   public static CardPaymentAudit reconcile(
-      SimulatedCardBuyers buyers,
+      CardPaymentLoad buyers,
       List<String> orders,
       Function<String, Money> provider,
       long timeoutMillis)
@@ -116,7 +116,7 @@ public record CardPaymentAudit(
 
   /** Paid orders have their places, others have none, and no seat has two orders. */
   private static void compareWithSeats(
-      SimulatedCardBuyers buyers, Map<String, JsonObject> orders, List<String> faults)
+      CardPaymentLoad buyers, Map<String, JsonObject> orders, List<String> faults)
       throws InterruptedException {
     Map<String, Map<String, Integer>> booked = new HashMap<>();
     JsonObject page;

@@ -9,11 +9,11 @@ import java.util.stream.Stream;
  * because a browser would have kept its connection.
  */
 final class ConnectionWaitQueue {
-  private final Deque<OpenLoopBuyer> admitted = new ArrayDeque<>();
-  private final Deque<OpenLoopBuyer> others = new ArrayDeque<>();
+  private final Deque<Arrival> admitted = new ArrayDeque<>();
+  private final Deque<Arrival> others = new ArrayDeque<>();
 
-  void add(OpenLoopBuyer openLoopBuyer) {
-    (openLoopBuyer.step == OpenLoopBuyer.Step.HOLD ? others : admitted).add(openLoopBuyer);
+  void add(Arrival arrival) {
+    (arrival.step == Arrival.Step.HOLD ? others : admitted).add(arrival);
   }
 
   boolean isEmpty() {
@@ -24,7 +24,7 @@ final class ConnectionWaitQueue {
     return admitted.size() + others.size();
   }
 
-  OpenLoopBuyer remove() {
+  Arrival remove() {
     return admitted.isEmpty() ? others.remove() : admitted.remove();
   }
 
@@ -32,7 +32,7 @@ final class ConnectionWaitQueue {
     others.clear();
   }
 
-  Stream<OpenLoopBuyer> stream() {
+  Stream<Arrival> stream() {
     return Stream.concat(admitted.stream(), others.stream());
   }
 }

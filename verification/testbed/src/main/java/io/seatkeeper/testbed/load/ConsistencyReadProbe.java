@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,13 +2,12 @@ package io.seatkeeper.testbed.load;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,7 +26,6 @@ public final class EventSetup implements AutoCloseable {
 
   private static final long SHOWN_MILLIS = 30_000;
   private static final long POLL_MILLIS = 50;
-  private static final int UPLOAD_MILLIS = 30_000;
 
   private final List<URI> urls;
   private final String secretKey;
@@ -63,10 +61,9 @@ public final class EventSetup implements AutoCloseable {
    */
   public void importDrawing(String chart, byte[] drawing)
       throws OnSaleException, InterruptedException {
-    FinalReply reply = post("/v1/charts/" + chart, new String(drawing, UTF_8));
-    if (!reply.ok()) {
-      throw new OnSaleException("The drawing was refused: " + describeProblem(reply));
-    }
+    require(
+        LoadHttpRequest.post("/v1/charts/" + chart, randomKey(), new String(drawing, UTF_8)),
+        "The drawing was refused");
   }
 
   /**
@@ -129,10 +126,7 @@ public final class EventSetup implements AutoCloseable {
     JsonObject settings = new JsonObject().put("maxHoldMillis", most.toMillis());
     String path = "/v1/events/" + event;
     String body = new JsonObject().put("settings", settings).encode();
-    FinalReply reply = caller.call(LoadHttpRequest.patch(path, randomKey(), body), () -> 0.5);
-    if (!reply.ok()) {
-      throw new OnSaleException("The event's rules were refused: " + describeProblem(reply));
-    }
+    require(LoadHttpRequest.patch(path, randomKey(), body), "The event's rules were refused");
   }
 
   /**
@@ -142,11 +136,7 @@ public final class EventSetup implements AutoCloseable {
    */
   public void setPrices(String event) throws OnSaleException, InterruptedException {
     String path = "/v1/events/" + event;
-    FinalReply chart = caller.call(LoadHttpRequest.get(path + "/chart"), () -> 0.5);
-    if (!chart.ok()) {
-      throw new OnSaleException("The drawing cannot be read: " + describeProblem(chart));
-    }
-    JsonArray categories = new JsonObject(chart.body()).getJsonArray("categories");
+    JsonArray categories = new JsonObject(read(path + "/chart")).getJsonArray("categories");
     JsonArray prices = new JsonArray();
     for (int at = 0; at < categories.size(); at++) {
       String category = categories.getJsonObject(at).getString("key");
@@ -210,7 +200,7 @@ public final class EventSetup implements AutoCloseable {
     for (URI url : urls) {
       try (ConnectionPool node = new ConnectionPool(url, secretKey, 1)) {
         new RetryingCaller(node, BuyerRetryPolicy.PATIENT, new LoadStatistics())
-            .call(LoadHttpRequest.get(path).withCausalToken(token), () -> 0.5);
+            .call(LoadHttpRequest.get(path).withCausalToken(token));
       }
     }
   }
@@ -229,20 +219,7 @@ public final class EventSetup implements AutoCloseable {
    * @throws OnSaleException when the server does not report it
    */
   public boolean isOnSale(String event) throws OnSaleException, InterruptedException {
-    FinalReply reply = caller.call(LoadHttpRequest.get("/v1/events/" + event + "/sale"), () -> 0.5);
-    if (!reply.ok()) {
-      throw new OnSaleException("The sale's state cannot be read: " + describeProblem(reply));
-    }
-    return "on-sale".equals(new JsonObject(reply.body()).getString("state"));
-  }
-
-  public void book(String event, List<String> places, String order)
-      throws OnSaleException, InterruptedException {
-    JsonObject body = new JsonObject().put("objects", new JsonArray(places)).put("order", order);
-    FinalReply reply = post("/v1/events/" + event + "/bookings", body.encode());
-    if (!reply.ok()) {
-      throw new OnSaleException("The booking was refused: " + describeProblem(reply));
-    }
+    return "on-sale".equals(new JsonObject(read("/v1/events/" + event + "/sale")).getString("state"));
   }
 
   /**
@@ -283,36 +260,21 @@ public final class EventSetup implements AutoCloseable {
   /** Sends a POST request, and returns the response's body. */
   public JsonObject create(String path, JsonObject body)
       throws OnSaleException, InterruptedException {
-    FinalReply reply = post(path, body.encode());
-    if (!reply.ok()) {
-      throw new OnSaleException(path + " was refused: " + describeProblem(reply));
-    }
-    return new JsonObject(reply.body());
+    return new JsonObject(send(LoadHttpRequest.post(path, randomKey(), body.encode())));
   }
 
   /** Starts a purchase, and pays with a test card as the sample buyer with this number. */
-  public void buy(String event, JsonObject purchase, int buyer)
+  public void buy(String event, SeatChoice seats, int number)
       throws OnSaleException, InterruptedException {
-    String path = "/v1/events/" + event;
-    String order = create(path + "/purchases", purchase).getJsonObject("order").getString("order");
-    create(path + "/orders/" + order + "/payment", BuyerProfile.samplePayment(buyer));
+    SimulatedBuyer buyer = SimulatedBuyer.withSecretKey(event, randomKey());
+    buyer.readOrder(send(buyer.startPurchase(seats)));
+    send(buyer.payWithTestCard(BuyerProfile.sampleContact(number)));
   }
 
   /** Uploads a JPEG image, and returns its name. */
-  public String uploadPicture(byte[] jpeg) throws IOException {
-    // The load generator's connections send only text.
-    HttpURLConnection request =
-        (HttpURLConnection)
-            urls.getFirst().resolve("/v1/pictures").toURL().openConnection(Proxy.NO_PROXY);
-    request.setRequestProperty("Authorization", "Bearer " + secretKey);
-    request.setRequestProperty("Content-Type", "image/jpeg");
-    request.setRequestProperty("Idempotency-Key", randomKey());
-    request.setReadTimeout(UPLOAD_MILLIS);
-    request.setDoOutput(true);
-    request.getOutputStream().write(jpeg);
-    try (InputStream response = request.getInputStream()) {
-      return new JsonObject(new String(response.readAllBytes(), UTF_8)).getString("picture");
-    }
+  public String uploadPicture(byte[] jpeg) throws OnSaleException, InterruptedException {
+    String body = send(LoadHttpRequest.of("POST", "/v1/pictures", randomKey(), "image/jpeg", jpeg));
+    return new JsonObject(body).getString("picture");
   }
 
   public void replace(String path, JsonObject body) throws OnSaleException, InterruptedException {
@@ -320,29 +282,35 @@ public final class EventSetup implements AutoCloseable {
   }
 
   public boolean exists(String path) throws InterruptedException {
-    return caller.call(LoadHttpRequest.get(path), () -> 0.5).ok();
+    return caller.call(LoadHttpRequest.get(path)).ok();
   }
 
   /** Returns the body of a GET response. */
   public String read(String path) throws OnSaleException, InterruptedException {
-    FinalReply reply = caller.call(LoadHttpRequest.get(path), () -> 0.5);
-    if (!reply.ok()) {
-      throw new OnSaleException(path + " cannot be read: " + describeProblem(reply));
-    }
-    return reply.body();
+    return require(LoadHttpRequest.get(path), path + " cannot be read").body();
+  }
+
+  /** Returns the body of the response to a request that must succeed. */
+  public String send(LoadHttpRequest request) throws OnSaleException, InterruptedException {
+    return require(request, request + " was refused").body();
   }
 
   private FinalReply put(String path, JsonObject body)
       throws OnSaleException, InterruptedException {
-    FinalReply reply = caller.call(LoadHttpRequest.put(path, body.encode()), () -> 0.5);
+    return require(LoadHttpRequest.put(path, body.encode()), path + " was refused");
+  }
+
+  private FinalReply require(LoadHttpRequest request, String failure)
+      throws OnSaleException, InterruptedException {
+    FinalReply reply = caller.call(request);
     if (!reply.ok()) {
-      throw new OnSaleException(path + " was refused: " + describeProblem(reply));
+      throw new OnSaleException(failure + ": " + describeProblem(reply));
     }
     return reply;
   }
 
   private FinalReply post(String path, String body) throws InterruptedException {
-    return caller.call(LoadHttpRequest.post(path, randomKey(), body), () -> 0.5);
+    return caller.call(LoadHttpRequest.post(path, randomKey(), body));
   }
 
   private static String randomKey() {

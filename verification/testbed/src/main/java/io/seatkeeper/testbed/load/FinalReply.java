@@ -1,5 +1,8 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import java.io.IOException;
+
 /**
  * The final result of a request, after all its retries.
  *
@@ -48,6 +51,14 @@ record FinalReply(
 
   boolean ok() {
     return verdict == Verdict.OK;
+  }
+
+  /** Returns the body, or throws if the request has failed. */
+  String requireBody(LoadHttpRequest request) throws IOException {
+    if (!ok()) {
+      throw new IOException(request + " was answered " + status + " " + body);
+    }
+    return body;
   }
 
   /** Returns the latency from the intended send time, including retries. */

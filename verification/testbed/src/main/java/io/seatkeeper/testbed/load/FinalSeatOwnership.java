@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -131,10 +132,7 @@ record FinalSeatOwnership(
 
   private static String fetchBody(RetryingCaller caller, String path, String token)
       throws IOException, InterruptedException {
-    FinalReply reply = caller.call(LoadHttpRequest.get(path).withCausalToken(token), () -> 0.5);
-    if (!reply.ok()) {
-      throw new IOException("GET " + path + " was answered " + reply.status() + " " + reply.code());
-    }
-    return reply.body();
+    LoadHttpRequest request = LoadHttpRequest.get(path).withCausalToken(token);
+    return caller.call(request).requireBody(request);
   }
 }

@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -33,25 +34,25 @@ final class LoadEventSupply implements AutoCloseable {
        "prices": [{"category": "1", "ticketType": "adult", "amount": 12000}]}
       """;
 
-  private final ConnectionPool pool;
-  private final RetryingCaller caller;
+  private final EventSetup setup;
   private final String chart;
   private final String run;
-  private final List<String> pairs;
-  private final ConcurrentLinkedQueue<OverloadTestEvent> ahead = new ConcurrentLinkedQueue<>();
-  private final List<OverloadTestEvent> old = new ArrayList<>();
-  private final Deque<OverloadTestEvent.Pair> givenBack = new ArrayDeque<>();
+  private final List<SeatChoice> pairs;
+  private final ConcurrentLinkedQueue<String> ahead = new ConcurrentLinkedQueue<>();
+  private final List<String> old = new ArrayList<>();
+  private final Deque<Pair> givenBack = new ArrayDeque<>();
   private final Semaphore wanted = new Semaphore(0);
   private final Thread organiser;
   private volatile @Nullable String failure;
   private int created;
-  private @Nullable OverloadTestEvent loadEvent;
+  private @Nullable String loadEvent;
   private int taken;
 
-  private LoadEventSupply(
-      ConnectionPool pool, RetryingCaller caller, String chart, String run, List<String> pairs) {
-    this.pool = pool;
-    this.caller = caller;
+  /** Two adjacent seats of an event. */
+  record Pair(String event, SeatChoice seats) {}
+
+  private LoadEventSupply(EventSetup setup, String chart, String run, List<SeatChoice> pairs) {
+    this.setup = setup;
     this.chart = chart;
     this.run = run;
     this.pairs = pairs;
@@ -65,37 +66,35 @@ final class LoadEventSupply implements AutoCloseable {
    */
   static LoadEventSupply open(URI url, String secretKey, String chart, String run)
       throws OnSaleException, InterruptedException {
-    ConnectionPool pool = new ConnectionPool(url, secretKey, 1);
-    RetryingCaller caller =
-        new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
+    EventSetup setup = new EventSetup(url, secretKey);
     try {
-      String first = createEvent(caller, chart, run, 0);
+      String first = createEvent(setup, chart, run, 0);
       ClientVenueModel venue =
-          ChartResponseParser.parse(
-              callOrFail(caller, LoadHttpRequest.get("/v1/events/" + first + "/chart")));
+          ChartResponseParser.parse(setup.read("/v1/events/" + first + "/chart"));
       LoadEventSupply shows =
-          new LoadEventSupply(pool, caller, chart, run, shuffledSeatPairs(venue));
-      shows.ahead.add(new OverloadTestEvent(first, shows.pairs));
+          new LoadEventSupply(setup, chart, run, shuffledSeatPairs(venue));
+      shows.ahead.add(first);
       shows.created = 1;
       shows.wanted.release(AHEAD - 1);
       shows.organiser.start();
       return shows;
     } catch (DecodeException | ClassCastException | NullPointerException e) {
-      pool.close();
+      setup.close();
       throw new OnSaleException("The house cannot be read: " + e.getMessage(), e);
     } catch (OnSaleException | InterruptedException e) {
-      pool.close();
+      setup.close();
       throw e;
     }
   }
 
   /** Returns adjacent pairs in a fixed, shuffled order. */
-  private static List<String> shuffledSeatPairs(ClientVenueModel venue) throws OnSaleException {
-    List<String> pairs = new ArrayList<>();
+  private static List<SeatChoice> shuffledSeatPairs(ClientVenueModel venue) throws OnSaleException {
+    List<SeatChoice> pairs = new ArrayList<>();
     for (int seat = 0; seat + 1 < venue.objectCount(); seat++) {
       if (!venue.isArea(seat) && seat + 1 < venue.runEnd(seat)) {
         JsonObject first = JsonObject.of("label", venue.label(seat));
-        pairs.add(JsonArray.of(first, JsonObject.of("label", venue.label(++seat))).encode());
+        JsonObject second = JsonObject.of("label", venue.label(++seat));
+        pairs.add(SeatChoice.of(JsonObject.of("items", JsonArray.of(first, second))));
       }
     }
     if (pairs.isEmpty()) {
@@ -105,29 +104,12 @@ final class LoadEventSupply implements AutoCloseable {
     return List.copyOf(pairs);
   }
 
-  private static String createEvent(RetryingCaller caller, String chart, String run, int number)
+  private static String createEvent(EventSetup setup, String chart, String run, int number)
       throws OnSaleException, InterruptedException {
     String event = run + "-" + number;
-    JsonObject body = new JsonObject().put("key", event).put("chart", chart).put("name", event);
-    callOrFail(caller, LoadHttpRequest.post("/v1/events", event, body.encode()));
-    callOrFail(caller, LoadHttpRequest.put("/v1/events/" + event + "/prices", PRICES));
+    setup.createEvent(event, chart, event);
+    setup.send(LoadHttpRequest.put("/v1/events/" + event + "/prices", PRICES));
     return event;
-  }
-
-  private static String callOrFail(RetryingCaller caller, LoadHttpRequest request)
-      throws OnSaleException, InterruptedException {
-    FinalReply reply = caller.call(request, () -> 0.5);
-    if (!reply.ok()) {
-      throw new OnSaleException(
-          request.method()
-              + " "
-              + request.path()
-              + " was answered "
-              + reply.status()
-              + " "
-              + reply.code());
-    }
-    return reply.body();
   }
 
   private void replenishEvents() {
@@ -144,7 +126,7 @@ final class LoadEventSupply implements AutoCloseable {
   }
 
   private synchronized void putOnSale() throws OnSaleException, InterruptedException {
-    ahead.add(new OverloadTestEvent(createEvent(caller, chart, run, created), pairs));
+    ahead.add(createEvent(setup, chart, run, created));
     created++;
   }
 
@@ -153,13 +135,13 @@ final class LoadEventSupply implements AutoCloseable {
    *
    * @throws IOException when there will be none
    */
-  OverloadTestEvent.@Nullable Pair takeSeatPair() throws IOException {
+  @Nullable Pair takeSeatPair() throws IOException {
     if (!givenBack.isEmpty()) {
       return givenBack.pop();
     }
-    OverloadTestEvent current = loadEvent;
+    String current = loadEvent;
     if (current == null || taken == pairs.size()) {
-      OverloadTestEvent next = ahead.poll();
+      String next = ahead.poll();
       if (next == null) {
         String failed = failure;
         if (failed != null) {
@@ -173,7 +155,7 @@ final class LoadEventSupply implements AutoCloseable {
       current = next;
       taken = 0;
     }
-    return current.seatPair(taken++);
+    return new Pair(current, pairs.get(taken++));
   }
 
   /** Creates enough events in advance, which would be too slow under overload. */
@@ -184,7 +166,7 @@ final class LoadEventSupply implements AutoCloseable {
     }
   }
 
-  void returnSeatPair(OverloadTestEvent.Pair seats) {
+  void returnSeatPair(Pair seats) {
     givenBack.push(seats);
   }
 
@@ -192,12 +174,11 @@ final class LoadEventSupply implements AutoCloseable {
   void deleteUsedEvents() throws OnSaleException, InterruptedException {
     givenBack.clear();
     loadEvent = null;
-    for (OverloadTestEvent each : old) {
-      String event = "/v1/events/" + each.key();
-      callOrFail(caller, LoadHttpRequest.put(event + "/sale/state", "{\"state\":\"paused\"}"));
-      callOrFail(caller, LoadHttpRequest.delete(event + "?over=true"));
-      // A node of an older build has forgotten it by now, and refuses.
-      var _ = caller.call(LoadHttpRequest.delete("/v1/deleted-events/" + each.key()), () -> 0.5);
+    for (String each : old) {
+      String event = "/v1/events/" + each;
+      setup.send(LoadHttpRequest.put(event + "/sale/state", "{\"state\":\"paused\"}"));
+      setup.send(LoadHttpRequest.delete(event + "?over=true"));
+      setup.send(LoadHttpRequest.delete("/v1/deleted-events/" + each));
     }
     old.clear();
   }
@@ -205,6 +186,6 @@ final class LoadEventSupply implements AutoCloseable {
   @Override
   public void close() {
     organiser.interrupt();
-    pool.close();
+    setup.close();
   }
 }

@@ -1,5 +1,8 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import io.seatkeeper.testbed.http.LoadHttpResponse;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -217,9 +220,9 @@ public final class OnSaleLoadRun implements AutoCloseable {
     return BackgroundTask.start("sale of " + options.event(), this::run);
   }
 
-  private SimulatedBuyer.Sale sharedBuyerState() {
+  private ShoppingLoop.Sale sharedBuyerState() {
     SeatChooser chooser = new SeatChooser(poller.venue(), options.favour());
-    return new SimulatedBuyer.Sale(
+    return new ShoppingLoop.Sale(
         poller,
         chooser,
         buyerPacer,

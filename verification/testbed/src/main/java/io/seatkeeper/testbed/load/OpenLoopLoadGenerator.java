@@ -1,16 +1,18 @@
 package io.seatkeeper.testbed.load;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.seatkeeper.testbed.driver.NonBlockingConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import io.seatkeeper.testbed.http.RawHttpResponse;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -44,9 +46,6 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
 
   private static final long MAX_LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
   private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(60);
-  private static final byte[] ORDER = "\"order\":\"".getBytes(UTF_8);
-  private static final byte[] KEY = "\"key\":\"".getBytes(UTF_8);
-  private static final byte[] CAPTURED = "\"state\":\"captured\"".getBytes(UTF_8);
   private static final int CONFLICT = 409;
   private static final int GONE = 410;
   private static final int TOO_MANY = 429;
@@ -54,13 +53,14 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
 
   private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
   private final SplittableRandom random = new SplittableRandom();
-  private final PurchaseRequestEncoder requests;
+  private final String runId = UUID.randomUUID().toString();
+  private final String commonHeaders;
   private final LoadEventSupply loadEventSupply;
   private final RawHttpResponse response = new RawHttpResponse();
-  private final NonBlockingConnectionPool<OpenLoopBuyer> connections;
+  private final NonBlockingConnectionPool<Arrival> connections;
   private final BuyerTimerWheel buyerTimerWheel = new BuyerTimerWheel(System.nanoTime());
   private final ConnectionWaitQueue queue = new ConnectionWaitQueue();
-  private final Set<OpenLoopBuyer> inFlight = new HashSet<>();
+  private final Set<Arrival> inFlight = new HashSet<>();
   private OpenLoopRecorder recorder = new OpenLoopRecorder(0, 1, System.nanoTime());
   private Arrivals arrivals = new Arrivals(0, 0);
   private long buyerCount;
@@ -74,7 +74,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
   private OpenLoopLoadGenerator(
       InetSocketAddress address, String publicKey, LoadEventSupply loadEventSupply)
       throws IOException {
-    this.requests = new PurchaseRequestEncoder(address, publicKey, HOLD_MILLIS);
+    this.commonHeaders = LoadHttpRequest.commonHeaders(address, publicKey);
     this.loadEventSupply = loadEventSupply;
     this.connections = new NonBlockingConnectionPool<>(address, response, new ResponseHandler());
   }
@@ -88,7 +88,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     try {
       OpenLoopLoadGenerator generator =
           new OpenLoopLoadGenerator(
-              new NodeEndpointHealth(url).address(), publicKey, loadEventSupply);
+              new InetSocketAddress(url.getHost(), url.getPort()), publicKey, loadEventSupply);
       try {
         generator.connections.open(connections);
         return generator;
@@ -166,11 +166,11 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     return due;
   }
 
-  private OpenLoopBuyer newBuyer(long nowNanos) {
+  private Arrival newBuyer(long nowNanos) {
     recorder.recordArrival();
-    OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(buyerCount++);
-    openLoopBuyer.dueNanos = nowNanos;
-    return openLoopBuyer;
+    Arrival arrival = new Arrival(buyerCount++);
+    arrival.dueNanos = nowNanos;
+    return arrival;
   }
 
   private void dropBuyersWithoutHolds() {
@@ -185,42 +185,46 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     }
   }
 
-  private void sendNextRequest(OpenLoopBuyer openLoopBuyer) throws IOException {
-    openLoopBuyer.sentNanos = System.nanoTime();
+  private void sendNextRequest(Arrival arrival) throws IOException {
+    arrival.sentNanos = System.nanoTime();
 
-    OverloadTestEvent.Pair seats =
-        openLoopBuyer.seats == null ? loadEventSupply.takeSeatPair() : openLoopBuyer.seats;
+    LoadEventSupply.Pair seats =
+        arrival.seats == null ? loadEventSupply.takeSeatPair() : arrival.seats;
     if (seats == null) {
       // The next show is about to go on sale.
-      scheduleAfter(openLoopBuyer, 0);
+      scheduleAfter(arrival, 0);
       return;
     }
-    openLoopBuyer.seats = seats;
-    inFlight.add(openLoopBuyer);
-    connections.send(
-        openLoopBuyer,
-        openLoopBuyer.step == OpenLoopBuyer.Step.HOLD
-            ? requests.encodeHold(openLoopBuyer, seats)
-            : requests.encodeBooking(openLoopBuyer, seats));
+    arrival.seats = seats;
+    inFlight.add(arrival);
+    LoadHttpRequest request = arrival.payment;
+    if (request == null) {
+      arrival.holds++;
+      arrival.buyer =
+          SimulatedBuyer.withPublicKey(
+              seats.event(), runId + "-" + arrival.number + "-" + arrival.holds);
+      request = arrival.buyer.startPurchase(seats.seats(), HOLD_MILLIS);
+    }
+    connections.send(arrival, request.encode(commonHeaders));
   }
 
-  private void scheduleAfter(OpenLoopBuyer openLoopBuyer, long nanos) {
-    openLoopBuyer.wakeNanos = System.nanoTime() + nanos;
-    buyerTimerWheel.add(openLoopBuyer);
+  private void scheduleAfter(Arrival arrival, long nanos) {
+    arrival.wakeNanos = System.nanoTime() + nanos;
+    buyerTimerWheel.add(arrival);
   }
 
   /** Backs off as the page does: exponentially or by {@code Retry-After}, with jitter. */
-  private void scheduleRetry(OpenLoopBuyer openLoopBuyer, int askedSeconds) {
-    if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING && openLoopBuyer.number < firstOfRun) {
+  private void scheduleRetry(Arrival arrival, int askedSeconds) {
+    if (arrival.step != Arrival.Step.BOOKING && arrival.number < firstOfRun) {
       return;
     }
-    if (++openLoopBuyer.rejections == MAX_REFUSALS) {
+    if (++arrival.rejections == MAX_REFUSALS) {
       recorder.recordAbandonment();
       return;
     }
-    long own = FIRST_WAIT_MILLIS << (openLoopBuyer.rejections - 1);
+    long own = FIRST_WAIT_MILLIS << (arrival.rejections - 1);
     long millis = Math.min(LONGEST_WAIT_MILLIS, Math.max(own, 1000L * askedSeconds));
-    scheduleAfter(openLoopBuyer, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
+    scheduleAfter(arrival, (long) (millis * 1e6 * (1 + 0.5 * random.nextDouble())));
   }
 
   /** Waits until all buyers with holds have paid, and drops the others. */
@@ -246,74 +250,79 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
     loadEventSupply.close();
   }
 
-  private final class ResponseHandler implements NonBlockingConnectionPool.Listener<OpenLoopBuyer> {
+  private final class ResponseHandler implements NonBlockingConnectionPool.Listener<Arrival> {
     @Override
-    public void onResponse(OpenLoopBuyer openLoopBuyer) throws IOException {
+    public void onResponse(Arrival arrival) throws IOException {
       long nowNanos = System.nanoTime();
-      long takenNanos = nowNanos - openLoopBuyer.dueNanos;
-      inFlight.remove(openLoopBuyer);
+      long takenNanos = nowNanos - arrival.dueNanos;
+      inFlight.remove(arrival);
       recorder.recordWait(takenNanos);
       if (response.status() >= 300) {
-        onRejection(openLoopBuyer, takenNanos, nowNanos);
+        onRejection(arrival, takenNanos, nowNanos);
         return;
       }
-      switch (openLoopBuyer.step) {
+      switch (arrival.step) {
         case HOLD -> {
-          recorder.recordHold(takenNanos, nowNanos - openLoopBuyer.sentNanos, nowNanos);
-          openLoopBuyer.order = response.stringAfter(ORDER);
-          openLoopBuyer.orderKey = response.stringAfter(KEY);
-          openLoopBuyer.advanceTo(OpenLoopBuyer.Step.BOOKING);
+          recorder.recordHold(takenNanos, nowNanos - arrival.sentNanos, nowNanos);
+          SimulatedBuyer buyer = Objects.requireNonNull(arrival.buyer);
+          if (!buyer.readOrder(response.body())) {
+            throw new IOException("a response without an order");
+          }
+          arrival.payment =
+              buyer.payWithTestCard(
+                  "{\"name\":\"Anna Keller\",\"mail\":\"buyer." + arrival.number + "@example.org\"}");
+          arrival.advanceTo(Arrival.Step.BOOKING);
           if (arrivals.atOnce() > 0) {
-            openLoopBuyer.dueNanos = nowNanos;
-            sendNextRequest(openLoopBuyer);
+            arrival.dueNanos = nowNanos;
+            sendNextRequest(arrival);
           } else {
-            scheduleAfter(openLoopBuyer, random.nextLong(LEAST_THINKING_NANOS, MAX_THINKING_NANOS));
+            scheduleAfter(arrival, random.nextLong(LEAST_THINKING_NANOS, MAX_THINKING_NANOS));
           }
         }
         case BOOKING -> {
-          if (response.bodyContains(CAPTURED)) {
+          if (SimulatedBuyer.isCaptured(response.body())) {
             recorder.recordBooking(takenNanos);
           } else {
             // The payment is still in progress.
-            scheduleRetry(openLoopBuyer, 0);
+            scheduleRetry(arrival, 0);
           }
         }
       }
     }
 
-    private void onRejection(OpenLoopBuyer openLoopBuyer, long takenNanos, long nowNanos) {
+    private void onRejection(Arrival arrival, long takenNanos, long nowNanos) {
       int status = response.status();
-      boolean booking = openLoopBuyer.step == OpenLoopBuyer.Step.BOOKING;
+      boolean booking = arrival.step == Arrival.Step.BOOKING;
       if (status == UNAVAILABLE || status == TOO_MANY) {
         recorder.recordRejection(
             booking,
             response.retryAfterSeconds() < 0,
             takenNanos,
-            openLoopBuyer.sentNanos,
+            arrival.sentNanos,
             nowNanos);
-        OverloadTestEvent.Pair seats = openLoopBuyer.seats;
+        LoadEventSupply.Pair seats = arrival.seats;
         if (!booking && seats != null) {
           loadEventSupply.returnSeatPair(seats);
-          openLoopBuyer.seats = null;
+          arrival.seats = null;
         }
-        scheduleRetry(openLoopBuyer, response.retryAfterSeconds());
+        scheduleRetry(arrival, response.retryAfterSeconds());
       } else if (booking && (status == GONE || status == CONFLICT)) {
         recorder.recordExpiredHold();
 
       } else {
-        onConnectionLost(openLoopBuyer);
+        onConnectionLost(arrival);
       }
     }
 
     /** The outcome is unknown: repeats a booking, or holds other seats. */
     @Override
-    public void onConnectionLost(OpenLoopBuyer openLoopBuyer) {
-      inFlight.remove(openLoopBuyer);
+    public void onConnectionLost(Arrival arrival) {
+      inFlight.remove(arrival);
       recorder.recordError();
-      if (openLoopBuyer.step != OpenLoopBuyer.Step.BOOKING) {
-        openLoopBuyer.seats = null;
+      if (arrival.step != Arrival.Step.BOOKING) {
+        arrival.seats = null;
       }
-      scheduleRetry(openLoopBuyer, 0);
+      scheduleRetry(arrival, 0);
     }
   }
 }

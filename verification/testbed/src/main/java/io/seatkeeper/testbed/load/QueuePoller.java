@@ -1,6 +1,9 @@
 package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.core.command.Bytes;
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import io.seatkeeper.testbed.http.LoadHttpResponse;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.driver.NotSentException;
+import io.seatkeeper.testbed.http.ClusterTransport;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import io.seatkeeper.testbed.http.LoadHttpResponse;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -90,6 +94,11 @@ final class RetryingCaller {
       }
       statistics.recordRetry();
     }
+  }
+
+  /** Sends a request of which there are too few at a time for their retries to need spreading. */
+  FinalReply call(LoadHttpRequest request) throws InterruptedException {
+    return call(request, () -> 0.5);
   }
 
   private static boolean worthRetrying(int status) {

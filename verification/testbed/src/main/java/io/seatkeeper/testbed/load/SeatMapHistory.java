@@ -1,5 +1,6 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.LoadHttpResponse;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;

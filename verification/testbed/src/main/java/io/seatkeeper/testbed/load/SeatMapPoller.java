@@ -1,5 +1,8 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import io.seatkeeper.testbed.http.LoadHttpResponse;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +58,8 @@ final class SeatMapPoller implements AutoCloseable {
       while (!closing.await(pollMillis, TimeUnit.MILLISECONDS)) {
         try {
           LoadHttpRequest request =
-              LoadHttpRequest.getIfNoneMatch(path, entityTag)
+              LoadHttpRequest.get(path)
+                  .withHeader("if-none-match", entityTag)
                   .withCausalToken(history.causalToken());
           long startNanos = System.nanoTime();
           LoadHttpResponse response = pool.exchange(request).response();

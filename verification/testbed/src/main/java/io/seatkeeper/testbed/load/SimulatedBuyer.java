@@ -1,360 +1,164 @@
 package io.seatkeeper.testbed.load;
 
-import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonArray;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated buyer who keeps returning until the sale is over: gets a token, holds chosen or best
- * available places, thinks, and then pays, changes their mind, abandons the hold or pays too late.
+ * One buyer's requests to one event, and the hold token and order that connect them. Each load
+ * generator decides which step comes when, and how it is sent.
+ *
+ * <p>Every request that is made here has a new idempotency key; to retry, send the same request
+ * again. Bodies are concatenated and responses are searched, not parsed, because the load generator
+ * shares its cores with the nodes.
  */
-final class SimulatedBuyer implements Runnable {
-  private static final int HOLD_ATTEMPTS = 4;
-  private static final int GONE = 410;
+public final class SimulatedBuyer {
+  private static final String TEST_CARD = "\"card\":{\"number\":\"4242424242424242\"}";
 
-  /** Longer than the history check lets an engine delay a hold's expiry. */
-  private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(4);
+  private final String eventPath;
+  private final String id;
+  private final boolean needsOrderKey;
+  private long requests;
+  private String holdToken = "";
+  private String order = "";
+  private String orderKey = "";
 
-  private static final long LOOK_MILLIS = 100;
-
-  /** Outlasts a node's restart, but soon frees the seats of an order that was left open. */
-  private static final long PAY_MILLIS = 30_000;
-
-  private final int number;
-  private final String run;
-  private final String event;
-  private final Sale sale;
-  private final SplittableRandom random;
-  private final BuyerBackoff buyerBackoff;
-  private final RetryingCaller caller;
-  private final ConsistencyReadProbe readProbe;
-  private final @Nullable SimulatedQueueVisitor queueVisitor;
-  private int requests;
-  private int orders;
-  private boolean tokenEnded;
-
-  /**
-   * The state shared by all buyers of a run.
-   *
-   * @param queue null without a waiting room
-   */
-  record Sale(
-      SeatMapPoller map,
-      SeatChooser chooser,
-      BuyerPacer pacer,
-      BuyerProfile profile,
-      BookingLedger ledger,
-      NewestCausalToken newest,
-      LoadStatistics statistics,
-      HistoryRecorder history,
-      String holdTokensPath,
-      @Nullable QueuePoller queue,
-      boolean withOrders) {}
-
-  /** A hold, with its deadline on this machine's clock. */
-  private record ActiveHold(String token, List<ObjectQuantity> places, long deadlineNanos) {}
-
-  SimulatedBuyer(
-      int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
-    this.number = number;
-    this.run = run;
-    this.event = event;
-    this.sale = sale;
-    this.random = new SplittableRandom(seed);
-    this.buyerBackoff = new BuyerBackoff(sale.pacer(), BuyerRetryPolicy.PATIENT);
-    this.caller =
-        new RetryingCaller(line, BuyerRetryPolicy.PATIENT, sale.statistics(), buyerBackoff);
-    this.readProbe = new ConsistencyReadProbe(number, event, caller, sale.history(), ~seed);
-    QueuePoller watched = sale.queue();
-    this.queueVisitor =
-        watched == null
-            ? null
-            : new SimulatedQueueVisitor(
-                event, sale.pacer(), watched, caller, buyerBackoff, random.nextLong());
+  private SimulatedBuyer(String event, String id, boolean needsOrderKey) {
+    this.eventPath = "/v1/events/" + event;
+    this.id = id;
+    this.needsOrderKey = needsOrderKey;
   }
 
-  @Override
-  public void run() {
-    try {
-      while (sale.pacer().awaitAdmission()) {
-        try {
-          shop();
-        } finally {
-          sale.pacer().releaseSlot();
-        }
-        buyerBackoff.awaitNextVisit();
-      }
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    }
+  /** A buyer for whom a shop's server calls the API. The id begins the idempotency keys. */
+  public static SimulatedBuyer withSecretKey(String event, String id) {
+    return new SimulatedBuyer(event, id, false);
   }
 
-  private void shop() throws InterruptedException {
-    String key = nextKey();
-    FinalReply reply =
-        queueVisitor == null ? requestHoldToken(key) : enterThroughQueue(queueVisitor);
-    if (reply == null) {
-      return;
-    }
-    sale.statistics().recordOutcome(reply);
-    JsonObject answer = parseBody(reply);
-    String token = answer.getString("holdToken", "");
-    sale.history().endRequest(historyRequest("token", key, token, "", List.of()), List.of(), reply);
-    if (!reply.ok() || token.isEmpty()) {
-      return;
-    }
-    long leaseMillis = answer.getLong("remainingMillis", sale.profile().holdMillis());
-    long deadlineNanos = reply.endNanos() + TimeUnit.MILLISECONDS.toNanos(leaseMillis);
-    buyerBackoff.setTokenExpiry(deadlineNanos);
-    List<ObjectQuantity> places = hold(token);
-    if (!places.isEmpty()) {
-      bookOrAbandon(new ActiveHold(token, places, deadlineNanos));
-    } else if (queueVisitor != null) {
-      // Others wait for a place inside.
-      endToken(new ActiveHold(token, places, deadlineNanos));
-    }
+  /** A buyer in a browser, who has to show each order's key. The id must contain a random UUID. */
+  public static SimulatedBuyer withPublicKey(String event, String id) {
+    return new SimulatedBuyer(event, id, true);
   }
 
-  private FinalReply requestHoldToken(String key) throws InterruptedException {
-    JsonObject body = new JsonObject().put("holdMillis", sale.profile().holdMillis());
-    return call(LoadHttpRequest.post("/v1/hold-tokens", key, body.encode()));
+  public LoadHttpRequest requestHoldToken(long holdMillis) {
+    return post("/v1/hold-tokens", "\"holdMillis\":" + holdMillis);
   }
 
-  private @Nullable FinalReply enterThroughQueue(SimulatedQueueVisitor line)
-      throws InterruptedException {
-    FinalReply reply = line.joinAndEnter();
-    if (reply != null) {
-      sale.history().beginRequest();
-    }
-    return reply;
+  /** Keeps the hold token of a response's body; false if it has none. */
+  public boolean readHoldToken(String body) {
+    holdToken = textAfter("\"holdToken\":\"", body);
+    return !holdToken.isEmpty();
   }
 
-  /** Tries to hold until something is held, or the buyer has had enough. */
-  private List<ObjectQuantity> hold(String token) throws InterruptedException {
-    int party = BuyerProfile.randomPartySize(random);
-    int taste = random.nextInt(100);
-    tokenEnded = false;
-    for (int attempt = 0;
-        attempt < HOLD_ATTEMPTS
-            && !tokenEnded
-            && !buyerBackoff.hasAbandonedVisit()
-            && !sale.pacer().isClosed();
-        attempt++) {
-      SeatMapSnapshot snapshot = sale.map().latestSnapshot();
-      boolean ending = isNearlySoldOut(snapshot);
-      boolean best = attempt == 0 && taste < sale.profile().bestPercent() && !ending;
-      boolean stand =
-          attempt < 2
-              && taste >= 100 - sale.profile().areaPercent()
-              && snapshot.openAreaCount() > 0;
-      List<ObjectQuantity> wanted =
-          best
-              ? List.of()
-              : stand
-                  ? sale.chooser().chooseArea(snapshot, random, party)
-                  : sale.chooser().choose(snapshot, random, party, !ending);
-      if (!best && wanted.isEmpty()) {
-        return List.of();
-      }
-      List<ObjectQuantity> held = best ? holdBest(token, party) : holdChosen(token, wanted);
-      if (!held.isEmpty()) {
-        return held;
-      }
-    }
-    return List.of();
+  public String holdToken() {
+    return holdToken;
   }
 
-  private List<ObjectQuantity> holdChosen(String token, List<ObjectQuantity> wanted)
-      throws InterruptedException {
-    JsonObject body =
-        new JsonObject()
-            .put("holdToken", token)
-            .put("objects", ObjectQuantity.json(wanted))
-            .put("ignoreChannels", true);
-    return hold("hold", token, wanted, body);
+  public LoadHttpRequest hold(SeatChoice seats) {
+    return postWithToken("/holds", "," + seats.members() + ",\"ignoreChannels\":true");
   }
 
-  private List<ObjectQuantity> holdBest(String token, int party) throws InterruptedException {
-    JsonObject best = new JsonObject().put("count", party);
-    if (random.nextBoolean()) {
-      best.put("fallbacks", new JsonArray().add("scattered").add("acrossSections").add("area"));
-    }
-    JsonObject body =
-        new JsonObject()
-            .put("holdToken", token)
-            .put("bestAvailable", best)
-            .put("ignoreChannels", true);
-    return hold("best", token, List.of(), body);
+  public LoadHttpRequest release(SeatChoice seats) {
+    return postWithToken("/releases", "," + seats.members());
   }
 
-  private List<ObjectQuantity> hold(
-      String operation, String token, List<ObjectQuantity> asked, JsonObject body)
-      throws InterruptedException {
-    String key = nextKey();
-    FinalReply reply = postToEvent("/holds", key, body);
-    sale.statistics().recordHold(reply);
-    tokenEnded = reply.status() == GONE;
-    List<ObjectQuantity> held =
-        reply.ok()
-            ? ObjectQuantity.parse(parseBody(reply).getJsonArray("objects", new JsonArray()))
-            : List.of();
-    sale.history().endRequest(historyRequest(operation, key, token, "", asked), held, reply);
-    readProbe.maybeReadObject(held.isEmpty() ? asked : held, token, "");
-    return held;
+  /** Books held seats without a payment. The reference must need no escaping. */
+  LoadHttpRequest book(SeatChoice seats, String reference) {
+    return postWithToken(
+        "/bookings",
+        "," + seats.members() + ",\"order\":\"" + reference + "\",\"ignoreChannels\":true");
   }
 
-  private void bookOrAbandon(ActiveHold held) throws InterruptedException {
-    int mood = random.nextInt(100);
-    boolean ending = isNearlySoldOut(sale.map().latestSnapshot());
-    if (!ending && mood < sale.profile().abandonPercent()) {
-      think(sale.profile().thinkMillis());
-      switch (random.nextInt(3)) {
-        case 0 -> release(held);
-        case 1 -> endToken(held);
-        default -> {
-          // Walks away: the hold ends by itself.
-        }
-      }
-      return;
-    }
-    int late = 100 - sale.profile().latePercent();
-    if (ending || mood < late - sale.profile().ditherPercent()) {
-      think(ending ? Math.min(50, sale.profile().thinkMillis()) : sale.profile().thinkMillis());
-    } else if (mood < late) {
-      long leftNanos = held.deadlineNanos() - System.nanoTime();
-      Thread.sleep(
-          TimeUnit.NANOSECONDS.toMillis(Math.max(0, (long) (leftNanos * randomAround(1.0, 0.05)))));
-    } else if (!isStillOpenAfter(held.deadlineNanos() + LATE_NANOS)) {
-      return;
-    }
-    if (sale.withOrders()) {
-      orderAndPay(held);
-    } else {
-      book(held);
-    }
+  /** Opens an order for the held seats. */
+  LoadHttpRequest openOrder() {
+    return postWithToken("/orders", "");
   }
 
-  /** Waits until a moment; false when the sale is over before. */
-  private boolean isStillOpenAfter(long nanos) throws InterruptedException {
-    while (System.nanoTime() - nanos < 0 && !sale.pacer().isClosed()) {
-      Thread.sleep(LOOK_MILLIS);
-    }
-    return !sale.pacer().isClosed();
+  LoadHttpRequest openOrder(long payMillis) {
+    return postWithToken("/orders", ",\"payMillis\":" + payMillis);
   }
 
-  private void book(ActiveHold held) throws InterruptedException {
-    String order = run + "-" + number + "-o" + ++orders;
-    String key = nextKey();
-    JsonObject body =
-        new JsonObject()
-            .put("objects", ObjectQuantity.json(held.places()))
-            .put("holdToken", held.token())
-            .put("order", order)
-            .put("ignoreChannels", true);
-    sale.ledger().recordRequest(order, held.places());
-    FinalReply reply = postToEvent("/bookings", key, body);
-    sale.ledger().recordOutcome(order, reply.verdict());
-    sale.statistics().recordBooking(reply);
-    List<ObjectQuantity> saw = reply.ok() ? held.places() : List.of();
-    sale.history()
-        .endRequest(historyRequest("book", key, order, held.token(), held.places()), saw, reply);
-    readProbe.maybeReadObject(held.places(), held.token(), order);
+  /** Holds seats and opens their order in one request. */
+  public LoadHttpRequest startPurchase(SeatChoice seats) {
+    return post(eventPath + "/purchases", seats.members());
   }
 
-  private void orderAndPay(ActiveHold held) throws InterruptedException {
-    JsonObject body = new JsonObject().put("holdToken", held.token()).put("payMillis", PAY_MILLIS);
-    FinalReply reply = postToEvent("/orders", nextKey(), body);
-    sale.statistics().recordOutcome(reply);
-    String order = parseBody(reply).getString("order", "");
-    if (order.isEmpty()) {
-      return;
-    }
-    sale.ledger().recordRequest(order, held.places());
-    String state;
-    do {
-      // The node answers a slow payment after some seconds, with the order still open.
-      reply =
-          postToEvent(
-              "/orders/" + order + "/payment", nextKey(), BuyerProfile.samplePayment(number));
-      state = parseBody(reply).getString("state", "");
-    } while (state.equals("open") && sale.pacer().sleepUnlessClosed(LOOK_MILLIS));
-    if (state.equals("confirmed") || state.equals("captured")) {
-      sale.ledger().recordOutcome(order, FinalReply.Verdict.OK);
-      sale.statistics().recordBooking(reply);
-    } else {
-      sale.statistics().recordOutcome(reply);
-      if (state.equals("failed") || state.equals("expired")) {
-        sale.ledger().recordOutcome(order, FinalReply.Verdict.FAILED);
-      }
-    }
+  LoadHttpRequest startPurchase(SeatChoice seats, long holdMillis) {
+    return post(eventPath + "/purchases", "\"holdMillis\":" + holdMillis + "," + seats.members());
   }
 
-  private void release(ActiveHold held) throws InterruptedException {
-    String key = nextKey();
-    JsonObject body =
-        new JsonObject()
-            .put("objects", ObjectQuantity.json(held.places()))
-            .put("holdToken", held.token());
-    FinalReply reply = postToEvent("/releases", key, body);
-    sale.statistics().recordOutcome(reply);
-    sale.history()
-        .endRequest(
-            historyRequest("release", key, held.token(), "", held.places()), List.of(), reply);
-    readProbe.maybeReadObject(held.places(), held.token(), "");
+  /** Keeps the order of a response's body; false if it has none. */
+  public boolean readOrder(String body) {
+    order = textAfter("\"order\":\"", body);
+    orderKey = needsOrderKey ? textAfter("\"key\":\"", body) : "";
+    return !order.isEmpty();
   }
 
-  private void endToken(ActiveHold held) throws InterruptedException {
-    FinalReply reply = call(LoadHttpRequest.delete(sale.holdTokensPath() + held.token()));
-    sale.statistics().recordOutcome(reply);
-    sale.history()
-        .endRequest(historyRequest("end", "", held.token(), "", held.places()), List.of(), reply);
+  public String order() {
+    return order;
   }
 
-  private FinalReply postToEvent(String end, String key, JsonObject body)
-      throws InterruptedException {
-    FinalReply reply = call(LoadHttpRequest.post("/v1/events/" + event + end, key, body.encode()));
-    sale.newest().update(reply.causalToken());
-    readProbe.updateCausalToken(reply.causalToken());
-    return reply;
+  /** Takes the buyer's name and address as a JSON object. */
+  public LoadHttpRequest payWithTestCard(String contactJson) {
+    return postToOrder("/payment", "\"buyer\":" + contactJson + "," + TEST_CARD);
   }
 
-  private HistoryRecorder.WriteRequest historyRequest(
-      String operation, String key, String subject, String holdToken, List<ObjectQuantity> places) {
-    return new HistoryRecorder.WriteRequest(number, operation, key, subject, holdToken, places);
+  /** Pays at a provider. The approval is the secret of a challenge that the buyer has met. */
+  public LoadHttpRequest pay(JsonObject card, @Nullable String approval) {
+    return postToOrder(
+        "/payment",
+        "\"card\":" + card.encode() + (approval == null ? "" : ",\"approval\":\"" + approval + "\""));
   }
 
-  private FinalReply call(LoadHttpRequest request) throws InterruptedException {
-    sale.history().beginRequest();
-    return caller.call(request, random::nextDouble);
+  /** Whether the response to a payment shows that it is complete. */
+  public static boolean isCaptured(String body) {
+    return body.contains("\"state\":\"captured\"");
   }
 
-  /** Returns an empty object for a failed or malformed response, which counts as a rejection. */
-  private static JsonObject parseBody(FinalReply reply) {
-    try {
-      return reply.ok() ? new JsonObject(reply.body()) : new JsonObject();
-    } catch (DecodeException _) {
-      return new JsonObject();
-    }
+  public LoadHttpRequest fetchOrder() {
+    return LoadHttpRequest.get(orderPath());
   }
 
-  /** Whether so little is left that buyers take what they get, and pay at once. */
-  private static boolean isNearlySoldOut(SeatMapSnapshot snapshot) {
-    return snapshot.free() * 50 < snapshot.free() + snapshot.held() + snapshot.booked();
+  public LoadHttpRequest fetchTickets() {
+    return LoadHttpRequest.get(orderPath() + "/tickets" + (needsOrderKey ? "?key=" + orderKey : ""));
   }
 
-  private void think(long mostMillis) throws InterruptedException {
-    Thread.sleep(random.nextLong(mostMillis / 4, mostMillis + 1));
+  LoadHttpRequest cancelOrder() {
+    return post(orderPath() + "/cancellation", "");
   }
 
-  private double randomAround(double middle, double reach) {
-    return middle - reach + 2 * reach * random.nextDouble();
+  LoadHttpRequest refundOrder() {
+    return post(orderPath() + "/refund", "");
   }
 
-  private String nextKey() {
-    return run + "-" + number + "-" + ++requests;
+  public LoadHttpRequest joinWaitingList(int quantity, String mail) {
+    return post(
+        eventPath + "/waiting-list/entries",
+        "\"quantity\":" + quantity + ",\"mail\":\"" + mail + "\"");
+  }
+
+  private String orderPath() {
+    return eventPath + "/orders/" + order;
+  }
+
+  private LoadHttpRequest postWithToken(String resource, String moreMembers) {
+    return post(eventPath + resource, "\"holdToken\":\"" + holdToken + "\"" + moreMembers);
+  }
+
+  private LoadHttpRequest postToOrder(String resource, String members) {
+    return post(
+        orderPath() + resource,
+        needsOrderKey ? "\"key\":\"" + orderKey + "\"," + members : members);
+  }
+
+  private LoadHttpRequest post(String path, String members) {
+    requests++;
+    return LoadHttpRequest.post(path, id + "-" + requests, "{" + members + "}");
+  }
+
+  /** Returns the first string that follows a prefix; empty for none. */
+  private static String textAfter(String prefix, String body) {
+    int start = body.indexOf(prefix);
+    int end = start < 0 ? -1 : body.indexOf('"', start + prefix.length());
+    return end < 0 ? "" : body.substring(start + prefix.length(), end);
   }
 }

@@ -1,6 +1,9 @@
 package io.seatkeeper.testbed.load;
 
 import com.sun.management.UnixOperatingSystemMXBean;
+import io.seatkeeper.testbed.http.ClusterNodes;
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.DedicatedConnection;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,22 +51,26 @@ final class SimulatedBuyerPool implements AutoCloseable {
     return Math.clamp(most, 1, Integer.MAX_VALUE);
   }
 
-  void startBuyers(SimulatedBuyer.Sale sale, String run) {
+  void startBuyers(ShoppingLoop.Sale sale, String run) {
     for (int number = 1; number <= options.fans(); number++) {
       int fan = number;
       fans.add(Thread.ofVirtual().name("fan " + fan).start(() -> runBuyer(fan, sale, run)));
     }
   }
 
-  private void runBuyer(int number, SimulatedBuyer.Sale sale, String run) {
+  private void runBuyer(int number, ShoppingLoop.Sale sale, String run) {
     long seed = options.seed() + number;
     if (shared != null) {
-      new SimulatedBuyer(number, run, options.event(), sale, shared, seed).run();
+      new ShoppingLoop(number, run, options.event(), sale, shared, seed).run();
       return;
     }
     try (DedicatedConnection own =
-        new DedicatedConnection(nodes, number % options.urls().size(), CONNECT_MILLIS)) {
-      new SimulatedBuyer(number, run, options.event(), sale, own, seed).run();
+        new DedicatedConnection(
+            nodes,
+            number % options.urls().size(),
+            CONNECT_MILLIS,
+            DedicatedConnection.RESPONSE_MILLIS)) {
+      new ShoppingLoop(number, run, options.event(), sale, own, seed).run();
     }
   }
 

@@ -2,6 +2,7 @@ package io.seatkeeper.testbed.load;
 
 import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.SplittableRandom;

@@ -1,7 +1,8 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -106,11 +107,8 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   }
 
   private String fetchBody(String path) throws IOException, InterruptedException {
-    FinalReply reply = caller.call(LoadHttpRequest.get(path), () -> 0.5);
-    if (!reply.ok()) {
-      throw new IOException("GET " + path + " was answered " + reply.status() + " " + reply.code());
-    }
-    return reply.body();
+    LoadHttpRequest request = LoadHttpRequest.get(path);
+    return caller.call(request).requireBody(request);
   }
 
   /** Begins to measure: the time since the last acknowledged hold counts. */
@@ -177,35 +175,33 @@ public final class SteadyHoldWorkload implements AutoCloseable {
   /** Holds and releases the same seats until it is closed. */
   private final class Client implements Runnable {
     private final int number;
-    private final List<ObjectQuantity> seats;
+    private final SimulatedBuyer buyer;
+    private final SeatChoice seats;
     private final SplittableRandom random;
-    private int keys;
 
     Client(int number, List<String> labels) {
       this.number = number;
-      this.seats = labels.stream().map(label -> new ObjectQuantity(label, 1)).toList();
+      this.buyer = SimulatedBuyer.withSecretKey(options.event(), run + "-" + number);
+      this.seats =
+          SeatChoice.objects(labels.stream().map(label -> new ObjectQuantity(label, 1)).toList());
       this.random = new SplittableRandom(number);
     }
 
     @Override
     public void run() {
       try {
-        String token = "";
         long madeNanos = 0;
         while (!closing && failure.get() == null) {
           long agedNanos = System.nanoTime() - madeNanos;
-          if (token.isEmpty() || agedNanos > TimeUnit.MILLISECONDS.toNanos(RENEW_MILLIS)) {
-            token = fetchHoldToken();
+          if (buyer.holdToken().isEmpty() || agedNanos > TimeUnit.MILLISECONDS.toNanos(RENEW_MILLIS)) {
+            buyer.readHoldToken(send(buyer.requestHoldToken(HOLD_MILLIS)).body());
             madeNanos = System.nanoTime();
           }
-          JsonObject body =
-              new JsonObject().put("holdToken", token).put("objects", ObjectQuantity.json(seats));
-          String release = body.encode();
-          recordHold(number, postToEvent("/holds", body.put("ignoreChannels", true).encode()));
-          postToEvent("/releases", release);
+          recordHold(number, send(buyer.hold(seats)));
+          send(buyer.release(seats));
           Thread.sleep(options.pauseMillis());
         }
-      } catch (IOException | DecodeException e) {
+      } catch (IOException e) {
         if (!closing) {
           failure.compareAndSet(null, e.getMessage());
         }
@@ -214,23 +210,9 @@ public final class SteadyHoldWorkload implements AutoCloseable {
       }
     }
 
-    private String fetchHoldToken() throws IOException, InterruptedException {
-      String body = new JsonObject().put("holdMillis", HOLD_MILLIS).encode();
-      return new JsonObject(send("/v1/hold-tokens", body).body()).getString("holdToken", "");
-    }
-
-    private FinalReply postToEvent(String end, String body)
-        throws IOException, InterruptedException {
-      return send("/v1/events/" + options.event() + end, body);
-    }
-
-    private FinalReply send(String path, String body) throws IOException, InterruptedException {
-      String key = run + "-" + number + "-" + keys++;
-      FinalReply reply = caller.call(LoadHttpRequest.post(path, key, body), random::nextDouble);
-      if (!reply.ok()) {
-        throw new IOException(
-            "POST " + path + " was answered " + reply.status() + " " + reply.body());
-      }
+    private FinalReply send(LoadHttpRequest request) throws IOException, InterruptedException {
+      FinalReply reply = caller.call(request, random::nextDouble);
+      reply.requireBody(request);
       return reply;
     }
   }

@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
 import io.seatkeeper.testbed.harness.CpuMeter;
+import io.seatkeeper.testbed.http.BlockingApiClient;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +27,6 @@ final class StripeBench {
   private static final String WEBHOOK_SECRET = "whsec_bench";
   private static final String CHART = "hall";
   private static final int WEBHOOK_CONNECTIONS = 256;
-  private static final int WEBHOOK_MILLIS = 30_000;
 
   /** The other nodes apply a connection within a second. */
   private static final Duration APPLIED = Duration.ofSeconds(2);
@@ -36,6 +34,7 @@ final class StripeBench {
   private final FakeStripeServer stripe;
   private final Nodes nodes;
   private final Options options;
+  private final List<BlockingApiClient> webhookTargets;
   private final AtomicInteger webhooks = new AtomicInteger();
   private final Semaphore webhookConnections = new Semaphore(WEBHOOK_CONNECTIONS);
 
@@ -64,6 +63,7 @@ final class StripeBench {
     this.stripe = stripe;
     this.nodes = nodes;
     this.options = options;
+    this.webhookTargets = nodes.urls.stream().map(url -> new BlockingApiClient(url, "")).toList();
   }
 
   /** Enters the keys and the limit as an owner would. */
@@ -79,8 +79,8 @@ final class StripeBench {
               .put("publishable", "pk_test_bench")
               .put("webhook", WEBHOOK_SECRET)
               .put("rateLimit", options.limit));
-      setup.replace("/v1/payment-methods", JsonObject.of("methods", RushBuyers.OFFERED));
-      setup.importDrawing(CHART, BenchmarkVenue.drawing("Hall", 2 * RushBuyers.ORDERS_PER_EVENT));
+      setup.replace("/v1/payment-methods", JsonObject.of("methods", StripeRushLoad.OFFERED));
+      setup.importDrawing(CHART, BenchmarkVenue.drawing("Hall", 2 * StripeRushLoad.ORDERS_PER_EVENT));
     }
     Thread.sleep(APPLIED);
   }
@@ -90,21 +90,14 @@ final class StripeBench {
       // The manual's list of events leaves this one out.
       return 200;
     }
-    URI node = nodes.urls.get(Math.floorMod(webhooks.incrementAndGet(), nodes.urls.size()));
+    LoadHttpRequest request =
+        LoadHttpRequest.of("POST", "/v1/payments/webhook", "", "application/json", body)
+            .withHeader("stripe-signature", signature);
+    BlockingApiClient node =
+        webhookTargets.get(Math.floorMod(webhooks.incrementAndGet(), nodes.urls.size()));
     webhookConnections.acquire();
     try {
-      HttpURLConnection request =
-          (HttpURLConnection)
-              node.resolve("/v1/payments/webhook").toURL().openConnection(Proxy.NO_PROXY);
-      request.setRequestProperty("Content-Type", "application/json");
-      request.setRequestProperty("Stripe-Signature", signature);
-      request.setReadTimeout(WEBHOOK_MILLIS);
-      request.setDoOutput(true);
-      request.getOutputStream().write(body);
-      try (InputStream response = request.getInputStream()) {
-        response.readAllBytes();
-      }
-      return request.getResponseCode();
+      return node.sendOnce(request).status();
     } finally {
       webhookConnections.release();
     }
@@ -115,7 +108,7 @@ final class StripeBench {
     List<String> events = createEvents(method, lead.plus(options.measured));
     long readsBefore = countReads();
     int rejectedBefore = stripe.rateLimitedCount();
-    RushBuyers buyers = new RushBuyers(stripe, nodes, options, method, events);
+    StripeRushLoad buyers = new StripeRushLoad(stripe, nodes, options, method, events);
     buyers.start();
     Thread.sleep(lead);
     CpuMeter cpu = new CpuMeter(nodes.processes);
@@ -146,9 +139,9 @@ final class StripeBench {
   /** Creates more seats than the limit lets anyone sell in the time. */
   private List<String> createEvents(Method method, Duration selling)
       throws OnSaleException, InterruptedException {
-    long orders = options.limit * selling.toSeconds() + RushBuyers.count(options);
+    long orders = options.limit * selling.toSeconds() + StripeRushLoad.count(options);
     List<String> events =
-        IntStream.rangeClosed(0, (int) (orders / RushBuyers.ORDERS_PER_EVENT))
+        IntStream.rangeClosed(0, (int) (orders / StripeRushLoad.ORDERS_PER_EVENT))
             .mapToObj(number -> method.name().toLowerCase(Locale.ROOT) + "-" + number)
             .toList();
     try (EventSetup setup = new EventSetup(nodes.urls, nodes.secretKey)) {

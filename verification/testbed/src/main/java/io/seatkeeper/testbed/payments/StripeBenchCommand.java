@@ -116,7 +116,6 @@ public final class StripeBenchCommand implements Callable<Integer> {
     // With its defaults, the JDK's HTTP code would delay responses and close most connections.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     System.setProperty("sun.net.httpserver.maxIdleConnections", "20000");
-    System.setProperty("http.maxConnections", "256");
     FakeStripeServer stripe = new FakeStripeServer(StripeBench.SECRET);
     ShutdownCleanup.Part stop = stripe::close;
     launcher.cleanup().add(stop);

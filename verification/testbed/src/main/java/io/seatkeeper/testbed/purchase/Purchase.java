@@ -1,7 +1,10 @@
 package io.seatkeeper.testbed.purchase;
 
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
+import io.seatkeeper.testbed.load.SimulatedBuyer;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** One buyer's purchase of two seats. */
 final class Purchase {
@@ -15,8 +18,8 @@ final class Purchase {
 
   final PurchaseWorkload workload;
 
-  /** The prefix of its idempotency keys, which must be random for a public key. */
-  final String id = UUID.randomUUID().toString();
+  /** Makes the requests of a purchase over HTTP. */
+  final SimulatedBuyer buyer;
 
   /** The seats, counted through all events, for a protocol that names them in each step. */
   long firstSeat;
@@ -31,8 +34,9 @@ final class Purchase {
   /** The number of responses to the current step. */
   int responses;
 
-  String order = "";
-  String orderKey = "";
+  /** The current step's request, which a retry sends again. */
+  @Nullable LoadHttpRequest request;
+
   String causalToken = "";
 
   Purchase(long number, long pair) {
@@ -43,6 +47,9 @@ final class Purchase {
     this.number = number;
     this.pair = pair;
     this.workload = workload;
+    this.buyer =
+        SimulatedBuyer.withPublicKey(
+            HttpPurchaseProtocol.eventKey(pair), UUID.randomUUID().toString());
     this.firstSeat = 2 * pair;
     this.secondSeat = 2 * pair + 1;
   }

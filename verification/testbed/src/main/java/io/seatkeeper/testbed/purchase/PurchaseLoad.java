@@ -112,6 +112,7 @@ final class PurchaseLoad implements AutoCloseable, ClosedLoopDriver.Workload<Pur
   }
 
   private void finish(PurchaseStep step, Purchase purchase) {
+    purchase.request = null;
     progressNanos = System.nanoTime();
     micros
         .computeIfAbsent(step, _ -> new Histogram(HISTOGRAM_DIGITS))

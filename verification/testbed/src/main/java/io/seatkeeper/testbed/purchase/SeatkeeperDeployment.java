@@ -176,7 +176,7 @@ final class SeatkeeperDeployment implements Deployment {
     try (EventSetup setup = openSetup()) {
       while (true) {
         try {
-          if (setup.create("/v1/people/search", search).encode().contains(purchase.order)) {
+          if (setup.create("/v1/people/search", search).encode().contains(purchase.buyer.order())) {
             return;
           }
           throw new IOException("The search did not find " + purchase.mail() + ".");

@@ -18,9 +18,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -144,16 +141,11 @@ public final class TourBenchCommand implements Callable<Integer> {
   }
 
   private static void report(LocalCluster cluster, LocalNode node)
-      throws IOException, InterruptedException {
+      throws IOException, OnSaleException, InterruptedException {
     System.out.println(node.name());
-    try (HttpClient client = HttpClient.newHttpClient()) {
-      HttpRequest metrics =
-          HttpRequest.newBuilder(node.url().resolve("/metrics"))
-              .header("Authorization", "Bearer " + cluster.secretKey())
-              .build();
-      client
-          .send(metrics, HttpResponse.BodyHandlers.ofString())
-          .body()
+    try (EventSetup setup = new EventSetup(node.url(), cluster.secretKey())) {
+      setup
+          .read("/metrics")
           .lines()
           .filter(LIMIT.asMatchPredicate())
           .forEach(line -> System.out.println("  " + line));

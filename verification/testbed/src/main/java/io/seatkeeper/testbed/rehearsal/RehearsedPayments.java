@@ -8,7 +8,7 @@ import io.seatkeeper.testbed.load.CardPaymentAudit;
 import io.seatkeeper.testbed.load.CardPaymentAudit.Money;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
-import io.seatkeeper.testbed.load.SimulatedCardBuyers;
+import io.seatkeeper.testbed.load.CardPaymentLoad;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.seatkeeper.testbed.stripe.FakeStripeServer.FailureMode;
@@ -48,7 +48,7 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
   private final Path keys;
   private final long seed;
   private final SplittableRandom random;
-  private @Nullable SimulatedCardBuyers buyers;
+  private @Nullable CardPaymentLoad buyers;
 
   private RehearsedPayments(FakeStripeServer fakeStripeServer, Path keys, long seed) {
     this.fakeStripeServer = fakeStripeServer;
@@ -95,14 +95,14 @@ public final class RehearsedPayments implements ShutdownCleanup.Part {
     }
     fakeStripeServer.setFailureSource(this::randomFailure);
     buyers =
-        new SimulatedCardBuyers(
+        new CardPaymentLoad(
             rehearsalTarget.urls(), rehearsalTarget.secretKey(), EVENT, cards(), seed);
     buyers.start(PEOPLE);
   }
 
-  private SimulatedCardBuyers.Cards cards() {
+  private CardPaymentLoad.Cards cards() {
     List<FakeStripeCard> cards = List.of(FakeStripeCard.values());
-    return new SimulatedCardBuyers.Cards() {
+    return new CardPaymentLoad.Cards() {
       @Override
       public String token(long drawn) {
         boolean usual = drawn % 2 == 0;

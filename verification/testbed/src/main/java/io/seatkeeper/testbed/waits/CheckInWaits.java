@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.waits;
 
 import io.seatkeeper.server.ticketing.ticket.Scan;
-import io.seatkeeper.testbed.harness.BlockingApiClient;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

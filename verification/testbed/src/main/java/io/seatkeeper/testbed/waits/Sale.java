@@ -3,6 +3,7 @@ package io.seatkeeper.testbed.waits;
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.SeatChoice;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -101,11 +102,10 @@ final class Sale {
 
   private void buy(EventSetup setup) throws OnSaleException, InterruptedException {
     int buyer = buyers.getAndIncrement();
-    JsonArray items =
-        JsonArray.of(
-            JsonObject.of("label", BenchVenueLayout.seatLabel(2 * buyer)),
-            JsonObject.of("label", BenchVenueLayout.seatLabel(2 * buyer + 1)));
-    setup.buy(EVENT, JsonObject.of("items", items), buyer);
+    SeatChoice seats =
+        SeatChoice.items(
+            BenchVenueLayout.seatLabel(2 * buyer), BenchVenueLayout.seatLabel(2 * buyer + 1));
+    setup.buy(EVENT, seats, buyer);
   }
 
   void awaitMails() throws IOException, InterruptedException {

@@ -3,7 +3,7 @@ package io.seatkeeper.testbed.waits;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.testbed.comparison.BenchVenueLayout;
-import io.seatkeeper.testbed.harness.BlockingApiClient;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.load.OnSaleException;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.Replica;
 import io.seatkeeper.replication.node.Node;
-import io.seatkeeper.testbed.harness.BlockingApiClient;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.seatkeeper.testbed.years;
 
 import io.seatkeeper.server.charts.BenchmarkVenue;
-import io.seatkeeper.testbed.harness.BlockingApiClient;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -19,7 +19,7 @@ import java.util.concurrent.Future;
 /** The part of a history that goes over HTTP: the venue, events, pictures and tills. */
 final class OrganiserRequests {
   static final String CHART = "venue";
-  static final int CONNECTIONS = 32;
+  private static final int CONNECTIONS = 32;
 
   private static final int SEATS_A_ROW = 40;
   private static final int TILLS_A_ROUND = 5;

@@ -1,6 +1,6 @@
 package io.seatkeeper.testbed.years;
 
-import io.seatkeeper.testbed.harness.BlockingApiClient;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.years.HistoryPlan.PlannedEvent;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,8 @@
 package io.seatkeeper.testbed.years;
 
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.harness.CpuMeter;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.years.PageRequests.PageRequest;
 import io.seatkeeper.testbed.years.YearsReport.Cost;

@@ -9,7 +9,7 @@ import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.http.SeatkeeperServer;
 import io.seatkeeper.server.http.ServerConfig;
-import io.seatkeeper.testbed.harness.BlockingApiClient;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

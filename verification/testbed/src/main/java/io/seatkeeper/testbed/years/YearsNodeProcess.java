@@ -3,8 +3,8 @@ package io.seatkeeper.testbed.years;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
-import io.seatkeeper.testbed.harness.BlockingApiClient;
 import io.seatkeeper.testbed.harness.NodeLauncher;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -46,8 +46,7 @@ final class YearsNodeProcess implements ShutdownCleanup.Part {
             "-Xmx" + HEAP_MB + "m",
             "-XX:+ExitOnOutOfMemoryError",
             // The CPU time of a compiler thread that has ended cannot be subtracted.
-            "-XX:-UseDynamicNumberOfCompilerThreads",
-            "-Dhttp.maxConnections=" + OrganiserRequests.CONNECTIONS);
+            "-XX:-UseDynamicNumberOfCompilerThreads");
     command.addAll(List.of(folder.toString(), offset.toString()));
     Process process =
         new ProcessBuilder(command)

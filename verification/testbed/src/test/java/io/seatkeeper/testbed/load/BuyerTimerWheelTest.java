@@ -15,9 +15,9 @@ class BuyerTimerWheelTest {
 
   @Test
   void shouldBringPeopleBackWhenTheyAreDue() {
-    OpenLoopBuyer soon = add(1, 20, OpenLoopBuyer.Step.HOLD);
-    OpenLoopBuyer holder = add(2, 20, OpenLoopBuyer.Step.BOOKING);
-    OpenLoopBuyer later = add(3, 40_000, OpenLoopBuyer.Step.HOLD);
+    Arrival soon = add(1, 20, Arrival.Step.HOLD);
+    Arrival holder = add(2, 20, Arrival.Step.BOOKING);
+    Arrival later = add(3, 40_000, Arrival.Step.HOLD);
 
     buyerTimerWheel.moveDue(START + 10 * MILLIS, queue);
     assertThat(queue.isEmpty()).isTrue();
@@ -33,9 +33,9 @@ class BuyerTimerWheelTest {
 
   @Test
   void shouldSendEverybodyHomeWhoHoldsNothing() {
-    add(1, 20, OpenLoopBuyer.Step.HOLD);
-    OpenLoopBuyer holder = add(2, 20, OpenLoopBuyer.Step.BOOKING);
-    add(3, 20, OpenLoopBuyer.Step.HOLD);
+    add(1, 20, Arrival.Step.HOLD);
+    Arrival holder = add(2, 20, Arrival.Step.BOOKING);
+    add(3, 20, Arrival.Step.HOLD);
 
     buyerTimerWheel.dropBuyersWithoutHolds();
     buyerTimerWheel.moveDue(START + 100 * MILLIS, queue);
@@ -43,19 +43,19 @@ class BuyerTimerWheelTest {
     assertThat(everybody()).containsExactly(holder);
   }
 
-  private List<OpenLoopBuyer> everybody() {
-    List<OpenLoopBuyer> people = new ArrayList<>();
+  private List<Arrival> everybody() {
+    List<Arrival> people = new ArrayList<>();
     while (!queue.isEmpty()) {
       people.add(queue.remove());
     }
     return people;
   }
 
-  private OpenLoopBuyer add(long number, long millis, OpenLoopBuyer.Step step) {
-    OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(number);
-    openLoopBuyer.step = step;
-    openLoopBuyer.wakeNanos = START + millis * MILLIS;
-    buyerTimerWheel.add(openLoopBuyer);
-    return openLoopBuyer;
+  private Arrival add(long number, long millis, Arrival.Step step) {
+    Arrival arrival = new Arrival(number);
+    arrival.step = step;
+    arrival.wakeNanos = START + millis * MILLIS;
+    buyerTimerWheel.add(arrival);
+    return arrival;
   }
 }

@@ -9,10 +9,10 @@ class ConnectionWaitQueueTest {
 
   @Test
   void shouldServeThoseFirstWhomTheNodeHasLetIn() {
-    OpenLoopBuyer first = add(1, OpenLoopBuyer.Step.HOLD);
-    OpenLoopBuyer second = add(2, OpenLoopBuyer.Step.HOLD);
-    OpenLoopBuyer holds = add(3, OpenLoopBuyer.Step.BOOKING);
-    OpenLoopBuyer pays = add(4, OpenLoopBuyer.Step.BOOKING);
+    Arrival first = add(1, Arrival.Step.HOLD);
+    Arrival second = add(2, Arrival.Step.HOLD);
+    Arrival holds = add(3, Arrival.Step.BOOKING);
+    Arrival pays = add(4, Arrival.Step.BOOKING);
 
     assertThat(queue.size()).isEqualTo(4);
     assertThat(queue.remove()).isSameAs(holds);
@@ -22,10 +22,10 @@ class ConnectionWaitQueueTest {
     assertThat(queue.isEmpty()).isTrue();
   }
 
-  private OpenLoopBuyer add(long number, OpenLoopBuyer.Step step) {
-    OpenLoopBuyer openLoopBuyer = new OpenLoopBuyer(number);
-    openLoopBuyer.step = step;
-    queue.add(openLoopBuyer);
-    return openLoopBuyer;
+  private Arrival add(long number, Arrival.Step step) {
+    Arrival arrival = new Arrival(number);
+    arrival.step = step;
+    queue.add(arrival);
+    return arrival;
   }
 }

@@ -2,6 +2,8 @@ package io.seatkeeper.testbed.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.seatkeeper.testbed.load.FinalSeatOwnership.OwnerShare;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

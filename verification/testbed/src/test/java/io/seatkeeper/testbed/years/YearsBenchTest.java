@@ -2,7 +2,7 @@ package io.seatkeeper.testbed.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.testbed.harness.BlockingApiClient;
+import io.seatkeeper.testbed.http.BlockingApiClient;
 import io.seatkeeper.testbed.years.BusinessRate.Scenario;
 import io.seatkeeper.testbed.years.PageRequests.PageRequest;
 import io.seatkeeper.testbed.years.YearsReport.Cost;

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,19 +8,20 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class RawHttpResponseTest {
+  private static final String BODY = "{\"holdToken\":\"abc-_1\",\"remainingMillis\":5}";
   private static final String TOKEN =
       "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\ncontent-length: 42\r\n\r\n"
-          + "{\"holdToken\":\"abc-_1\",\"remainingMillis\":5}";
+          + BODY;
   private static final String BUSY =
       "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 12\r\nContent-Length: 2\r\n\r\n{}";
 
   private final RawHttpResponse answer = new RawHttpResponse();
 
   @Test
-  void shouldFindTheHoldToken() throws IOException {
+  void shouldReadTheStatusAndTheBody() throws IOException {
     assertThat(read(TOKEN)).isTrue();
     assertThat(answer.status()).isEqualTo(201);
-    assertThat(answer.holdToken()).asString(ISO_8859_1).isEqualTo("abc-_1");
+    assertThat(answer.body()).isEqualTo(BODY);
     assertThat(answer.retryAfterSeconds()).isNegative();
   }
 
@@ -29,7 +30,6 @@ class RawHttpResponseTest {
     assertThat(read(BUSY)).isTrue();
     assertThat(answer.status()).isEqualTo(503);
     assertThat(answer.retryAfterSeconds()).isEqualTo(12);
-    assertThatExceptionOfType(IOException.class).isThrownBy(answer::holdToken);
   }
 
   @Test
@@ -39,10 +39,11 @@ class RawHttpResponseTest {
       byte[] begun = answer.receivedBytes();
       assertThat(read(BUSY)).isTrue();
 
-      answer.resumeBuffer(begun).put(TOKEN.substring(first).getBytes(ISO_8859_1));
+      answer.resume(begun);
+      answer.buffer().put(TOKEN.substring(first).getBytes(ISO_8859_1));
 
       assertThat(answer.isComplete()).isTrue();
-      assertThat(answer.holdToken()).asString(ISO_8859_1).isEqualTo("abc-_1");
+      assertThat(answer.body()).isEqualTo(BODY);
     }
   }
 
@@ -52,7 +53,7 @@ class RawHttpResponseTest {
   }
 
   private boolean read(String text) throws IOException {
-    answer.resumeBuffer(new byte[0]).put(text.getBytes(ISO_8859_1));
+    answer.resume(text.getBytes(ISO_8859_1));
     return answer.isComplete();
   }
 }

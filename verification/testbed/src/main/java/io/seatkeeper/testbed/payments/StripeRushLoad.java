@@ -2,6 +2,8 @@ package io.seatkeeper.testbed.payments;
 
 import io.seatkeeper.testbed.load.EventSetup;
 import io.seatkeeper.testbed.load.OnSaleException;
+import io.seatkeeper.testbed.load.SeatChoice;
+import io.seatkeeper.testbed.load.SimulatedBuyer;
 import io.seatkeeper.testbed.stripe.FakeStripeCard;
 import io.seatkeeper.testbed.stripe.FakeStripeServer;
 import io.vertx.core.json.JsonObject;
@@ -9,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Buyers who keep the payment queue filled: whenever one has paid or left for the bank, the next
  * one buys a seat on the same connection.
  */
-final class RushBuyers {
+final class StripeRushLoad {
   static final int ORDERS_PER_EVENT = 5_000;
   static final List<String> OFFERED = List.of("ideal");
 
@@ -59,7 +62,7 @@ final class RushBuyers {
     void run() throws OnSaleException, InterruptedException;
   }
 
-  RushBuyers(
+  StripeRushLoad(
       FakeStripeServer stripe,
       StripeBench.Nodes nodes,
       StripeBench.Options options,
@@ -119,22 +122,22 @@ final class RushBuyers {
   }
 
   private void buy(EventSetup node) throws OnSaleException, InterruptedException {
-    String event = "/v1/events/" + events.get(begun.getAndIncrement() % events.size());
-    JsonObject order = purchase(node, event);
+    String event = events.get(begun.getAndIncrement() % events.size());
+    SimulatedBuyer buyer = SimulatedBuyer.withSecretKey(event, UUID.randomUUID().toString());
+    JsonObject order = purchase(node, buyer);
     if (order == null) {
       return;
     }
     totals.put(order.getString("order"), order.getLong("total"));
-    String path = event + "/orders/" + order.getString("order");
-    JsonObject payment = JsonObject.of("card", card());
+    JsonObject card = card();
     for (int polls = 0; mayAsk(polls); polls++) {
-      JsonObject answer = node.create(path + "/payment", payment);
+      JsonObject answer = new JsonObject(node.send(buyer.pay(card, null)));
       String approval = answer.getString("approval");
       if (approval != null) {
         if (abandonsNext()) {
           totals.remove(order.getString("order"));
         } else {
-          spawn(waiters, () -> payAtBank(path, approval));
+          spawn(waiters, () -> payAtBank(buyer, approval));
         }
         return;
       }
@@ -146,11 +149,12 @@ final class RushBuyers {
   }
 
   /** Returns null if an overloaded node keeps turning the buyer away, which lowers the figure. */
-  private @Nullable JsonObject purchase(EventSetup node, String event)
+  private @Nullable JsonObject purchase(EventSetup node, SimulatedBuyer buyer)
       throws OnSaleException, InterruptedException {
-    JsonObject oneSeat = JsonObject.of("bestAvailable", JsonObject.of("count", 1));
     try {
-      return node.create(event + "/purchases", oneSeat).getJsonObject("order");
+      String body = node.send(buyer.startPurchase(SeatChoice.bestAvailable(1)));
+      buyer.readOrder(body);
+      return new JsonObject(body).getJsonObject("order");
     } catch (OnSaleException e) {
       if (totals.isEmpty()) {
         throw e;
@@ -173,12 +177,12 @@ final class RushBuyers {
     };
   }
 
-  private void payAtBank(String order, String approval)
+  private void payAtBank(SimulatedBuyer buyer, String approval)
       throws OnSaleException, InterruptedException {
     Thread.sleep(options.atBank());
     stripe.approve(approval, true);
     long approvedNanos = System.nanoTime();
-    for (int polls = 0; mayAsk(polls) && !isOver(read(order)); polls++) {
+    for (int polls = 0; mayAsk(polls) && !isOver(read(buyer)); polls++) {
       Thread.sleep(POLL);
     }
     longestNanos.accumulate(System.nanoTime() - approvedNanos);
@@ -194,10 +198,10 @@ final class RushBuyers {
     return Duration.ofNanos(longestNanos.get());
   }
 
-  private JsonObject read(String order) throws OnSaleException, InterruptedException {
+  private JsonObject read(SimulatedBuyer buyer) throws OnSaleException, InterruptedException {
     EventSetup node = readers.take();
     try {
-      return new JsonObject(node.read(order));
+      return new JsonObject(node.send(buyer.fetchOrder()));
     } finally {
       readers.add(node);
     }

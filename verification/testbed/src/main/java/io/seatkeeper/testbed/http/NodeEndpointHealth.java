@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.http;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -15,7 +15,7 @@ final class NodeEndpointHealth {
   private static final long FIRST_AVOIDED_MILLIS = 100;
   private static final int MAX_DOUBLINGS = 4;
 
-  private final String host;
+  private final String commonHeaders;
   private final InetSocketAddress address;
   private long generation;
   private int failures;
@@ -26,23 +26,27 @@ final class NodeEndpointHealth {
    * A node that has not failed yet.
    *
    * @param url {@code http://host:port}
+   * @param key the API key; empty for none
    * @throws IllegalArgumentException when the URL is of another form
    */
-  NodeEndpointHealth(URI url) {
+  NodeEndpointHealth(URI url, String key) {
     boolean bare = url.getPath() == null || url.getPath().isEmpty() || url.getPath().equals("/");
     if (!"http".equals(url.getScheme()) || url.getHost() == null || !bare) {
       throw new IllegalArgumentException(
           "'" + url + "' is not the URL of a node. Use http://host:port.");
     }
     int port = url.getPort() < 0 ? 80 : url.getPort();
-    this.host = url.getHost() + ":" + port;
     this.address = new InetSocketAddress(url.getHost(), port);
+    // The mark makes a node reject a live key, so that no load test can sell real seats.
+    this.commonHeaders =
+        LoadHttpRequest.commonHeaders(address, key)
+            + (key.isEmpty() ? "" : "seatkeeper-simulation: fans\r\n");
     this.avoidedUntilNanos = System.nanoTime();
     this.answeredNanos = avoidedUntilNanos;
   }
 
-  String host() {
-    return host;
+  String commonHeaders() {
+    return commonHeaders;
   }
 
   InetSocketAddress address() {

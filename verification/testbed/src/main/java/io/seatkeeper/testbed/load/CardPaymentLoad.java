@@ -1,5 +1,7 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.ConnectionPool;
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.util.ArrayList;
@@ -7,14 +9,13 @@ import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Simulated buyers who pay by card for a priced event, each placing one order after another until
  * stopped. Some cards are declined, some buyers never approve their payment, and some orders are
  * cancelled after payment.
  */
-public final class SimulatedCardBuyers {
+public final class CardPaymentLoad {
   private static final long HOLD_MILLIS = 20_000;
   private static final int MAX_PLACES = 3;
   private static final long LOOK_MILLIS = 250;
@@ -31,7 +32,6 @@ public final class SimulatedCardBuyers {
   private final Cards cards;
   private final long seed;
   private final Queue<String> orders = new ConcurrentLinkedQueue<>();
-  private final AtomicLong requestCount = new AtomicLong();
   private final List<Thread> threads = new ArrayList<>();
   private volatile boolean ending;
 
@@ -45,10 +45,10 @@ public final class SimulatedCardBuyers {
   }
 
   /** The key must be the secret key of the event's workspace. */
-  public SimulatedCardBuyers(List<URI> nodes, String key, String event, Cards cards, long seed) {
+  public CardPaymentLoad(List<URI> nodes, String key, String event, Cards cards, long seed) {
     this.pool = new ConnectionPool(nodes, key, 64);
     this.caller = new RetryingCaller(pool, BuyerRetryPolicy.PATIENT, new LoadStatistics());
-    this.event = "/v1/events/" + event;
+    this.event = event;
     this.cards = cards;
     this.seed = seed;
   }
@@ -56,7 +56,9 @@ public final class SimulatedCardBuyers {
   public void start(int count) {
     for (int number = 0; number < count; number++) {
       SplittableRandom random = new SplittableRandom(seed * 1_000_003 + number);
-      threads.add(Thread.ofVirtual().name("card-buyer").start(() -> buyUntilStopped(random)));
+      SimulatedBuyer buyer = SimulatedBuyer.withSecretKey(event, "card-" + seed + "-" + number);
+      threads.add(
+          Thread.ofVirtual().name("card-buyer").start(() -> buyUntilStopped(buyer, random)));
     }
   }
 
@@ -73,10 +75,10 @@ public final class SimulatedCardBuyers {
     return List.copyOf(orders);
   }
 
-  private void buyUntilStopped(SplittableRandom random) {
+  private void buyUntilStopped(SimulatedBuyer buyer, SplittableRandom random) {
     try {
       while (!ending) {
-        buy(random);
+        buy(buyer, random);
         Thread.sleep(REST_MILLIS);
       }
     } catch (InterruptedException _) {
@@ -84,36 +86,30 @@ public final class SimulatedCardBuyers {
     }
   }
 
-  private void buy(SplittableRandom random) throws InterruptedException {
-    JsonObject wish = new JsonObject().put("holdMillis", HOLD_MILLIS);
-    FinalReply token = post("/v1/hold-tokens", wish, random);
-    if (!token.ok()) {
+  private void buy(SimulatedBuyer buyer, SplittableRandom random) throws InterruptedException {
+    FinalReply token = caller.call(buyer.requestHoldToken(HOLD_MILLIS), random::nextDouble);
+    if (!token.ok() || !buyer.readHoldToken(token.body())) {
       return;
     }
-    JsonObject held =
-        new JsonObject().put("holdToken", new JsonObject(token.body()).getString("holdToken"));
-    JsonObject best = new JsonObject().put("count", 1 + random.nextInt(MAX_PLACES));
-    FinalReply hold = post(event + "/holds", held.copy().put("bestAvailable", best), random);
-    FinalReply opened = hold.ok() ? post(event + "/orders", held, random) : hold;
-    if (!opened.ok()) {
+    SeatChoice seats = SeatChoice.bestAvailable(1 + random.nextInt(MAX_PLACES));
+    FinalReply hold = caller.call(buyer.hold(seats), random::nextDouble);
+    FinalReply opened = hold.ok() ? caller.call(buyer.openOrder(), random::nextDouble) : hold;
+    if (!opened.ok() || !buyer.readOrder(opened.body())) {
       return;
     }
-    String order = new JsonObject(opened.body()).getString("order");
-    orders.add(order);
-    String state = pay(event + "/orders/" + order, random);
-    if (state.equals("captured") && random.nextInt(CANCELLED_EVERY) == 0) {
-      JsonObject nothing = new JsonObject();
-      post(event + "/orders/" + order + "/cancellation", nothing, random);
-      post(event + "/orders/" + order + "/refund", nothing, random);
+    orders.add(buyer.order());
+    if (pay(buyer, random).equals("captured") && random.nextInt(CANCELLED_EVERY) == 0) {
+      caller.call(buyer.cancelOrder(), random::nextDouble);
+      caller.call(buyer.refundOrder(), random::nextDouble);
     }
   }
 
   /** Repeats the payment request until the order's outcome is known. */
-  private String pay(String order, SplittableRandom random) throws InterruptedException {
+  private String pay(SimulatedBuyer buyer, SplittableRandom random) throws InterruptedException {
     JsonObject card = new JsonObject().put("number", cards.token(random.nextLong()));
-    JsonObject body = new JsonObject().put("card", card);
+    String answered = null;
     while (true) {
-      FinalReply reply = post(order + "/payment", body, random);
+      FinalReply reply = caller.call(buyer.pay(card, answered), random::nextDouble);
       if (!reply.ok()) {
         return reply.code();
       }
@@ -124,21 +120,15 @@ public final class SimulatedCardBuyers {
       String approval = known.getString("approval");
       if (approval != null) {
         cards.respondToChallenge(approval);
-        body.put("approval", approval);
+        answered = approval;
       }
       Thread.sleep(LOOK_MILLIS);
     }
   }
 
-  private FinalReply post(String path, JsonObject body, SplittableRandom random)
-      throws InterruptedException {
-    String key = "card-%d-%d".formatted(seed, requestCount.incrementAndGet());
-    return caller.call(LoadHttpRequest.post(path, key, body.encode()), random::nextDouble);
-  }
-
   /** Reads a resource of the event; an empty object on failure. */
   JsonObject fetchEventResource(String path) throws InterruptedException {
-    FinalReply reply = caller.call(LoadHttpRequest.get(event + path), () -> 0.5);
+    FinalReply reply = caller.call(LoadHttpRequest.get("/v1/events/" + event + path));
     return reply.ok() ? new JsonObject(reply.body()) : new JsonObject();
   }
 

@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,7 @@ import java.net.URI;
 import org.junit.jupiter.api.Test;
 
 class NodeEndpointHealthTest {
-  private final NodeEndpointHealth node = new NodeEndpointHealth(URI.create("http://127.0.0.1:1"));
+  private final NodeEndpointHealth node = new NodeEndpointHealth(URI.create("http://127.0.0.1:1"), "");
 
   @Test
   void shouldNotPassForLostWhileItAnswersOthers() {

@@ -1,17 +1,24 @@
 package io.seatkeeper.testbed.load;
 
+import io.seatkeeper.testbed.http.LoadHttpRequest;
 import org.jspecify.annotations.Nullable;
 
-/** A simulated buyer of two seats, and their progress through the purchase. */
-final class OpenLoopBuyer {
+/** A buyer of two seats who has arrived in an open loop, and when their next request is due. */
+final class Arrival {
 
   /** Makes the idempotency keys and the address unique. */
   final long number;
 
   Step step = Step.HOLD;
-  String order = "";
-  String orderKey = "";
-  OverloadTestEvent.@Nullable Pair seats;
+  
+  /** Null before the first hold, and after one that has failed. */
+  LoadEventSupply.@Nullable Pair seats;
+
+  /** The latest hold attempt. */
+  @Nullable SimulatedBuyer buyer;
+
+  /** Set once the seats are held. Each retry sends it again. */
+  @Nullable LoadHttpRequest payment;
 
   /** Rejections in the current step. */
   int rejections;
@@ -27,7 +34,7 @@ final class OpenLoopBuyer {
   long wakeNanos;
 
   /** The next buyer in the same slot of the timer wheel. */
-  @Nullable OpenLoopBuyer next;
+  @Nullable Arrival next;
 
   enum Step {
     /** Holds the seats and opens their order. */
@@ -36,7 +43,7 @@ final class OpenLoopBuyer {
     BOOKING
   }
 
-  OpenLoopBuyer(long number) {
+  Arrival(long number) {
     this.number = number;
   }
 

@@ -1,30 +1,45 @@
-package io.seatkeeper.testbed.harness;
+package io.seatkeeper.testbed.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Deque;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
  * Calls a node's API with the secret key. It blocks on the socket: a client that hands requests to
  * other threads would add a constant to every latency, and make ratios look better.
  */
-public record BlockingApiClient(URI url, String secretKey) {
+public final class BlockingApiClient {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final Duration PAUSE = Duration.ofMillis(10);
   private static final String JSON = "application/json";
 
-  private record Response(int status, String body) {
-    boolean isTemporary() {
-      return status == 429 || status == 503;
-    }
+  private final URI url;
+  private final String secretKey;
+  private final ClusterNodes node;
+
+  /** The connection used last comes first, so that a single caller never waits for a new one. */
+  private final Deque<DedicatedConnection> idle = new ConcurrentLinkedDeque<>();
+
+  /** The key is empty for none. */
+  public BlockingApiClient(URI url, String secretKey) {
+    this.url = url;
+    this.secretKey = secretKey;
+    this.node = new ClusterNodes(List.of(url), secretKey);
+  }
+
+  public URI url() {
+    return url;
+  }
+
+  public String secretKey() {
+    return secretKey;
   }
 
   public String get(String path) throws IOException, InterruptedException {
@@ -47,15 +62,16 @@ public record BlockingApiClient(URI url, String secretKey) {
   public String send(String method, String path, String contentType, byte[] body)
       throws IOException, InterruptedException {
     String key = method.equals("POST") ? UUID.randomUUID().toString() : "";
+    LoadHttpRequest request = LoadHttpRequest.of(method, path, key, contentType, body);
     long began = System.nanoTime();
-    Response response = sendOnce(method, path, key, contentType, body);
-    while (response.isTemporary() && System.nanoTime() - began < TIMEOUT.toNanos()) {
+    LoadHttpResponse response = sendOnce(request);
+    while ((response.status() == 429 || response.status() == 503)
+        && System.nanoTime() - began < TIMEOUT.toNanos()) {
       Thread.sleep(PAUSE);
-      response = sendOnce(method, path, key, contentType, body);
+      response = sendOnce(request);
     }
     if (response.status() / 100 != 2) {
-      throw new IOException(
-          method + " " + path + " failed with " + response.status() + ": " + response.body());
+      throw new IOException(request + " failed with " + response.status() + ": " + response.body());
     }
     return response.body();
   }
@@ -73,27 +89,17 @@ public record BlockingApiClient(URI url, String secretKey) {
     search("nobody");
   }
 
-  private Response sendOnce(String method, String path, String key, String type, byte[] body)
-      throws IOException {
-    var connection = (HttpURLConnection) url.resolve(path).toURL().openConnection(Proxy.NO_PROXY);
-    connection.setRequestMethod(method);
-    connection.setReadTimeout((int) TIMEOUT.toMillis());
-    connection.setRequestProperty("Accept", "*/*");
-    connection.setRequestProperty("Authorization", "Bearer " + secretKey);
-    if (!key.isEmpty()) {
-      connection.setRequestProperty("Idempotency-Key", key);
+  /** Returns the response, whatever its status. Any number of threads may call this at once. */
+  public LoadHttpResponse sendOnce(LoadHttpRequest request) throws IOException {
+    int timeoutMillis = (int) TIMEOUT.toMillis();
+    DedicatedConnection connection = idle.poll();
+    if (connection == null) {
+      connection = new DedicatedConnection(node, 0, timeoutMillis, timeoutMillis);
     }
-    if (body.length > 0) {
-      connection.setRequestProperty("Content-Type", type);
-      connection.setDoOutput(true);
-      try (OutputStream out = connection.getOutputStream()) {
-        out.write(body);
-      }
-    }
-    int status = connection.getResponseCode();
-    try (InputStream in =
-        status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-      return new Response(status, in == null ? "" : new String(in.readAllBytes(), UTF_8));
+    try {
+      return connection.exchange(request).response();
+    } finally {
+      idle.push(connection);
     }
   }
 }

@@ -1,5 +1,7 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.http;
 
+import io.seatkeeper.testbed.driver.ClientConnection;
+import io.seatkeeper.testbed.driver.NotSentException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
@@ -12,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * <p>It has a preferred node. While that node is being avoided, it uses the next healthy one, and
  * switches back afterwards.
  */
-final class DedicatedConnection implements ClusterTransport, AutoCloseable {
-  private static final int RESPONSE_MILLIS = 15_000;
+public final class DedicatedConnection implements ClusterTransport, AutoCloseable {
+  /** The usual time for which a node may be silent. */
+  public static final int RESPONSE_MILLIS = 15_000;
 
   /** Unused for longer, it may have been closed by the server, which is no failure. */
   private static final long FRESH_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -21,7 +24,8 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
   private final ClusterNodes nodes;
   private final int home;
   private final int connectMillis;
-  private @Nullable HttpConnection connection;
+  private final int responseMillis;
+  private @Nullable ClientConnection connection;
   private @Nullable NodeEndpointHealth node;
   private long generation;
   private long usedNanos;
@@ -31,21 +35,24 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
    *
    * @param home the index of the preferred node
    */
-  DedicatedConnection(ClusterNodes nodes, int home, int connectMillis) {
+  public DedicatedConnection(ClusterNodes nodes, int home, int connectMillis, int responseMillis) {
     this.nodes = nodes;
     this.home = home;
     this.connectMillis = connectMillis;
+    this.responseMillis = responseMillis;
   }
 
   @Override
   public TimedResponse exchange(LoadHttpRequest request) throws IOException {
     long sentNanos = System.nanoTime();
-    HttpConnection open = connect();
+    ClientConnection open = connect();
     NodeEndpointHealth to = node();
+    RawHttpResponse parser = new RawHttpResponse();
     LoadHttpResponse response = null;
     boolean silent = false;
     try {
-      response = open.exchange(nodes.encodeRequest(request, to.host()));
+      open.exchange(request.encode(to.commonHeaders()), parser, responseMillis);
+      response = parser.copy();
       to.recordSuccess();
     } catch (SocketTimeoutException e) {
       silent = true;
@@ -55,7 +62,7 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
       if (response == null && !silent) {
         to.recordFailure(generation);
       }
-      if (response == null || !open.reusable()) {
+      if (response == null || parser.closesConnection()) {
         close();
       }
     }
@@ -64,12 +71,12 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
   }
 
   /** The connection, opened to the first of the nodes that can be reached. */
-  private HttpConnection connect() throws NotSentException {
+  private ClientConnection connect() throws NotSentException {
     List<NodeEndpointHealth> wanted = nodes.inPreferenceOrder(home);
-    HttpConnection open = connection;
+    ClientConnection open = connection;
     if (open != null) {
       boolean right = node == wanted.getFirst() && generation == node().generation();
-      if (right && (System.nanoTime() - usedNanos < FRESH_NANOS || open.stillOpen())) {
+      if (right && (System.nanoTime() - usedNanos < FRESH_NANOS || open.isStillOpen())) {
         return open;
       }
       close();
@@ -79,7 +86,7 @@ final class DedicatedConnection implements ClusterTransport, AutoCloseable {
       long current = each.generation();
       long startNanos = System.nanoTime();
       try {
-        HttpConnection opened = HttpConnection.open(each.address(), connectMillis, RESPONSE_MILLIS);
+        ClientConnection opened = ClientConnection.open(each.address(), connectMillis);
         connection = opened;
         node = each;
         generation = current;

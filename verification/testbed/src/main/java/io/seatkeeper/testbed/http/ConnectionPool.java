@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.http;
 
 import java.io.IOException;
 import java.net.URI;
@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
  * A bounded pool of keep-alive connections, spread over the nodes of one cluster. Connections are
  * lent in turn, to one exchange at a time, so a retry most likely goes to another node.
  */
-final class ConnectionPool implements ClusterTransport, AutoCloseable {
+public final class ConnectionPool implements ClusterTransport, AutoCloseable {
   static final int CONNECT_MILLIS = 2_000;
 
   private final Semaphore permits;
@@ -18,7 +18,7 @@ final class ConnectionPool implements ClusterTransport, AutoCloseable {
   /** Has at least as many connections as there are permits. */
   private final ConcurrentLinkedQueue<DedicatedConnection> unused = new ConcurrentLinkedQueue<>();
 
-  ConnectionPool(URI url, String key, int size) {
+  public ConnectionPool(URI url, String key, int size) {
     this(List.of(url), key, size);
   }
 
@@ -29,11 +29,13 @@ final class ConnectionPool implements ClusterTransport, AutoCloseable {
    * @param key the API key, sent with every request; empty for none
    * @throws IllegalArgumentException when a URL is of another form
    */
-  ConnectionPool(List<URI> urls, String key, int size) {
+  public ConnectionPool(List<URI> urls, String key, int size) {
     ClusterNodes nodes = new ClusterNodes(urls, key);
     this.permits = new Semaphore(size, true);
     for (int number = 0; number < size; number++) {
-      unused.add(new DedicatedConnection(nodes, number % urls.size(), CONNECT_MILLIS));
+      unused.add(
+          new DedicatedConnection(
+              nodes, number % urls.size(), CONNECT_MILLIS, DedicatedConnection.RESPONSE_MILLIS));
     }
   }
 

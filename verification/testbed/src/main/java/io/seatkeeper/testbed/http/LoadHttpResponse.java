@@ -1,4 +1,4 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.http;
 
 /**
  * One fully read HTTP response.
@@ -8,5 +8,5 @@ package io.seatkeeper.testbed.load;
  * @param retryAfterMillis what {@code Retry-After} asks for; 0 for none
  * @param body decoded as UTF-8; empty for none
  */
-record LoadHttpResponse(
+public record LoadHttpResponse(
     int status, String entityTag, String causalToken, long retryAfterMillis, String body) {}

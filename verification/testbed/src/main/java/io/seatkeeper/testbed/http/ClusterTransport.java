@@ -1,10 +1,11 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.http;
 
+import io.seatkeeper.testbed.driver.NotSentException;
 import java.io.IOException;
 
 /** The transport for requests to the nodes of one cluster. */
 @FunctionalInterface
-interface ClusterTransport {
+public interface ClusterTransport {
   /**
    * Sends, and reads the response. Where a node cannot be reached the others are tried at once.
    *

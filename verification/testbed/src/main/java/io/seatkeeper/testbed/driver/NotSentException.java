@@ -1,12 +1,12 @@
-package io.seatkeeper.testbed.load;
+package io.seatkeeper.testbed.driver;
 
 import java.io.IOException;
 
 /** Thrown when no connection was established, so the server cannot have seen the request. */
-final class NotSentException extends IOException {
+public final class NotSentException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  NotSentException(String message, Throwable cause) {
+  public NotSentException(String message, Throwable cause) {
     super(message, cause);
   }
 }
