@@ -42,7 +42,7 @@ class SourceRulesTest {
           Map.entry("server.exchange", 41),
           Map.entry("server.payment", 43),
           Map.entry("simulation.model", 32),
-          Map.entry("testbed.load", 53));
+          Map.entry("testbed.load", 52));
 
   private static final Pattern PACKAGE_INFO =
       Pattern.compile("\\A/\\*\\*.*?\\S.*?\\*/\\s*@NullMarked\\s+package ", Pattern.DOTALL);

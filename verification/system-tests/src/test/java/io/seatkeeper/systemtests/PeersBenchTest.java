@@ -42,7 +42,7 @@ class PeersBenchTest {
             "1")) {
       bench.awaitEnd(0, PATIENCE);
 
-      assertThat(bench.output()).contains("20 clients", "small writes a second durable");
+      assertThat(bench.output()).contains("20 clients", "fsyncs per second");
       for (String system : SYSTEMS) {
         assertThat(bench.output()).containsPattern("(?m)^  " + system + " +[1-9][\\d,]* ");
       }

@@ -12,7 +12,6 @@ import io.seatkeeper.testbed.harness.NodeLauncher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -111,15 +110,8 @@ public final class ComparisonBenchCommand implements Callable<Integer> {
           long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
           ComparisonReport report =
               new ComparisonBench(options, System.out::println).measure(launcher.cleanup());
-          long after = FsyncProbe.durableWritesPerSecond(launcher.folder());
           System.out.println(report.text());
-          System.out.printf(
-              Locale.ROOT,
-              "%n%d cores, shared with the clients; the disk makes %,d to %,d small writes a second"
-                  + " durable%n",
-              Runtime.getRuntime().availableProcessors(),
-              Math.min(before, after),
-              Math.max(before, after));
+          System.out.println(FsyncProbe.describeMachine(before, launcher.folder()));
           return ExitCode.OK;
         });
   }

@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -205,11 +204,7 @@ abstract sealed class Demo permits ClusterDemo, SingleNodeDemo {
         sale.stop();
       }
     }
-    try {
-      return result.get();
-    } catch (ExecutionException e) {
-      throw new OnSaleException("The sale broke off: " + e.getCause(), e);
-    }
+    return MultiEventLoadRun.await(result);
   }
 
   final void handleNextKey(MultiEventLoadRun sale, Keys keys)

@@ -1,7 +1,6 @@
 package io.seatkeeper.testbed.cli;
 
 import io.seatkeeper.server.cli.NodeProcess;
-import io.seatkeeper.testbed.bench.ContinuousSaleVerifier;
 import io.seatkeeper.testbed.cluster.FsyncProbe;
 import io.seatkeeper.testbed.cluster.KeysFile;
 import io.seatkeeper.testbed.harness.NodeLauncher;

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,5 +42,16 @@ public final class FsyncProbe {
     } finally {
       Files.delete(file);
     }
+  }
+
+  /** Describes the machine of a benchmark, with a probe from before it and one from now. */
+  public static String describeMachine(long before, Path folder) throws IOException {
+    long after = durableWritesPerSecond(folder);
+    return String.format(
+        Locale.ROOT,
+        "%n%d cores, shared with the clients; the disk does %,d to %,d fsyncs per second",
+        Runtime.getRuntime().availableProcessors(),
+        Math.min(before, after),
+        Math.max(before, after));
   }
 }

@@ -4,11 +4,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
 /** A task that runs on its own daemon thread. */
-final class BackgroundTask {
+public final class BackgroundTask {
   private BackgroundTask() {}
 
   /** Starts it; the result completes exceptionally with what the work throws. */
-  static <T> CompletableFuture<T> start(String name, Callable<T> work) {
+  public static <T> CompletableFuture<T> start(String name, Callable<T> work) {
     CompletableFuture<T> result = new CompletableFuture<>();
     Thread.ofPlatform()
         .name(name)

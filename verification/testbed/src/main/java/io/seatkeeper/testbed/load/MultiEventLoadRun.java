@@ -81,7 +81,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
     return new Result(SaleResult.sum(endings).report(), byEvent);
   }
 
-  private static SaleResult await(CompletableFuture<SaleResult> ending)
+  /** Waits for a sale on another thread, and throws what it has thrown. */
+  public static <T> T await(CompletableFuture<T> ending)
       throws OnSaleException, InterruptedException {
     try {
       return ending.get();

@@ -126,10 +126,7 @@ public final class OpeningBenchCommand implements Callable<Integer> {
             List.of(), Map.of("SEATKEEPER_WARM_UP", String.valueOf(!noWarmUp)));
     SeatkeeperDeployment nodes =
         SeatkeeperDeployment.start(size, 1, surroundings, "", ProgramClasspath.STARTERS, cleanup);
-    PurchaseTarget target =
-        size == 1
-            ? nodes.targetAt(PurchaseSystem.SEATKEEPER1, nodes.urls().getFirst(), List.of())
-            : ProxyProcesses.haproxy(nodes, cleanup);
+    PurchaseTarget target = nodes.target(cleanup);
     List<Purchase> first = nodes.prepareDraft(purchases, workload);
     openSale(nodes, HttpPurchaseProtocol.eventKey(first.getFirst().pair));
     double opening = measureRate("first", target, first);

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -127,17 +126,11 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
                   .start(wanted, launcher.cleanup());
           List<PurchaseReport> reports =
               new PurchaseBench(options, System.out::println).measure(targets);
-          long after = FsyncProbe.durableWritesPerSecond(launcher.folder());
           reports.forEach(report -> System.out.println(report.text()));
           if (targets.stream().anyMatch(each -> each.deployment() instanceof PostgresDeployment)) {
             System.out.printf("%n%s%n", PurchaseReport.PEERS);
           }
-          System.out.printf(
-              Locale.ROOT,
-              "%n%d cores, shared with the clients; the disk does %,d to %,d fsyncs per second%n",
-              Runtime.getRuntime().availableProcessors(),
-              Math.min(before, after),
-              Math.max(before, after));
+          System.out.println(FsyncProbe.describeMachine(before, launcher.folder()));
           return ExitCode.OK;
         });
   }

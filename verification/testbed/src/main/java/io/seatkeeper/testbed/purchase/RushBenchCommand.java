@@ -5,6 +5,7 @@ import io.seatkeeper.server.cli.ExitCode;
 import io.seatkeeper.server.cli.NumberBounds;
 import io.seatkeeper.server.cli.ProgramClasspath;
 import io.seatkeeper.testbed.cluster.ShutdownCleanup;
+import io.seatkeeper.testbed.harness.NodeLauncher;
 import io.seatkeeper.testbed.harness.ThreadProfile;
 import io.seatkeeper.testbed.load.Median;
 import io.seatkeeper.testbed.load.OnSaleException;
@@ -88,22 +89,14 @@ public final class RushBenchCommand implements Callable<Integer> {
     NumberBounds.check("--cold", cold, 1, MAX_PURCHASES);
     NumberBounds.check("--warm", warm, 1, MAX_PURCHASES);
     NumberBounds.check("--purchases", purchases, 1, MAX_PURCHASES);
-    try (ShutdownCleanup cleanup = ShutdownCleanup.atExit()) {
-      SeatkeeperDeployment nodes =
-          SeatkeeperDeployment.start(size, ProgramClasspath.STARTERS, cleanup);
-      measure(
-          nodes,
-          size == 1
-              ? nodes.targetAt(PurchaseSystem.SEATKEEPER1, nodes.urls().getFirst(), List.of())
-              : ProxyProcesses.haproxy(nodes, cleanup));
-      return ExitCode.OK;
-    } catch (OnSaleException | IOException e) {
-      throw new CommandException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
-    }
+    return NodeLauncher.runCommand("seatkeeper-rush-", launcher -> measure(launcher.cleanup()));
   }
 
-  private void measure(SeatkeeperDeployment nodes, PurchaseTarget target)
+  private int measure(ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
+    SeatkeeperDeployment nodes =
+        SeatkeeperDeployment.start(size, ProgramClasspath.STARTERS, cleanup);
+    PurchaseTarget target = nodes.target(cleanup);
     List<Purchase> all = nodes.prepare(cold + warm + purchases, PurchaseWorkload.RANDOM);
     Part first;
     Part last;
@@ -128,6 +121,7 @@ public final class RushBenchCommand implements Callable<Integer> {
               Collections.min(last.windows) / Median.of(last.windows),
               STEADY_TARGET));
     }
+    return ExitCode.OK;
   }
 
   private static Part sell(

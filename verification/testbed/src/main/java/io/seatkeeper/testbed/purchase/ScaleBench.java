@@ -39,10 +39,7 @@ public record ScaleBench(int shards, int warmPurchases, int purchases, int turns
       SeatkeeperDeployment nodes =
           SeatkeeperDeployment.start(
               size, shards, JVM, SETTINGS, ProgramClasspath.STARTERS, cleanup);
-      PurchaseTarget target =
-          size == 1
-              ? nodes.targetAt(PurchaseSystem.SEATKEEPER1, nodes.urls().getFirst(), List.of())
-              : ProxyProcesses.haproxy(nodes, cleanup);
+      PurchaseTarget target = nodes.target(cleanup);
       List<Purchase> all = nodes.prepareAcross(EVENTS, warmPurchases + turns * purchases);
       Thread.sleep(size == 1 ? Duration.ZERO : settle);
       sell(nodes, target, all.subList(0, warmPurchases));

@@ -105,6 +105,13 @@ final class SeatkeeperDeployment implements Deployment {
     return new EventSetup(cluster.urls(), cluster.secretKey());
   }
 
+  /** The deployment as buyers reach it: a single node directly, and a cluster through HAProxy. */
+  PurchaseTarget target(ShutdownCleanup cleanup) throws IOException, InterruptedException {
+    return urls().size() == 1
+        ? targetAt(PurchaseSystem.SEATKEEPER1, urls().getFirst(), List.of())
+        : ProxyProcesses.haproxy(this, cleanup);
+  }
+
   /** The deployment as reached at an address. */
   PurchaseTarget targetAt(PurchaseSystem system, URI url, List<Long> proxies) throws IOException {
     InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
