@@ -59,7 +59,8 @@ public final class ClientConnection implements AutoCloseable {
     parser.resume(NOTHING);
     do {
       ByteBuffer buffer = parser.buffer();
-      int count = requireOpen(input.read(buffer.array(), buffer.position(), buffer.remaining()));
+      int offset = buffer.arrayOffset() + buffer.position();
+      int count = requireOpen(input.read(buffer.array(), offset, buffer.remaining()));
       buffer.position(buffer.position() + count);
     } while (!parser.isComplete());
   }

@@ -10,7 +10,7 @@ final class Arrival {
   final long number;
 
   Step step = Step.HOLD;
-  
+
   /** Null before the first hold, and after one that has failed. */
   LoadEventSupply.@Nullable Pair seats;
 
