@@ -37,8 +37,6 @@ final class SeatkeeperDeployment implements Deployment {
   private final MessageSink mails;
   private final MessageSink webhooks;
   private final SeatSupply supply = new SeatSupply();
-  private List<PurchaseStep> steps = PurchaseStep.TWO_REQUESTS;
-  private boolean hasEventForHolds;
 
   private SeatkeeperDeployment(
       LocalCluster cluster,
@@ -107,6 +105,13 @@ final class SeatkeeperDeployment implements Deployment {
     return new EventSetup(cluster.urls(), cluster.secretKey());
   }
 
+  /** The deployment as buyers reach it: a single node directly, and a cluster through HAProxy. */
+  PurchaseTarget target(ShutdownCleanup cleanup) throws IOException, InterruptedException {
+    return urls().size() == 1
+        ? targetAt(PurchaseSystem.SEATKEEPER1, urls().getFirst(), List.of())
+        : ProxyProcesses.haproxy(this, cleanup);
+  }
+
   /** The deployment as reached at an address. */
   PurchaseTarget targetAt(PurchaseSystem system, URI url, List<Long> proxies) throws IOException {
     InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
@@ -114,7 +119,7 @@ final class SeatkeeperDeployment implements Deployment {
     return new PurchaseTarget(system, this, address, protocol, Integer.MAX_VALUE, proxies);
   }
 
-  String publicKey() throws IOException {
+  private String publicKey() throws IOException {
     return KeysFile.publicKey(cluster.keysFile());
   }
 
@@ -162,16 +167,7 @@ final class SeatkeeperDeployment implements Deployment {
 
   @Override
   public List<PurchaseStep> stepsUpToPayment() {
-    return steps;
-  }
-
-  void useFiveRequests() {
-    steps = PurchaseStep.FIVE_REQUESTS;
-  }
-
-  /** False for a build from before purchases in two requests. */
-  boolean canStartPurchases() throws IOException, OnSaleException, InterruptedException {
-    return read(urls().getFirst(), "/openapi.json").contains("startPurchase");
+    return PurchaseStep.TWO_REQUESTS;
   }
 
   String read(URI node, String path) throws IOException, OnSaleException, InterruptedException {
@@ -187,7 +183,7 @@ final class SeatkeeperDeployment implements Deployment {
     try (EventSetup setup = openSetup()) {
       while (true) {
         try {
-          if (setup.create("/v1/people/search", search).encode().contains(purchase.order)) {
+          if (setup.create("/v1/people/search", search).encode().contains(purchase.buyer.order())) {
             return;
           }
           throw new IOException("The search did not find " + purchase.mail() + ".");
@@ -217,24 +213,6 @@ final class SeatkeeperDeployment implements Deployment {
     }
     return LongStream.range(0, purchases)
         .mapToObj(each -> new Purchase(each, each % events * Purchase.PER_EVENT + each / events))
-        .toList();
-  }
-
-  /** Puts an event on sale for another program, whose purchases count as prepared. */
-  String prepareEvent(int purchases) throws IOException, OnSaleException, InterruptedException {
-    String event = "other-" + prepare(purchases, PurchaseWorkload.BEST).getFirst().number;
-    putOnSale(event);
-    return event;
-  }
-
-  /** Buyers who release their seats again. */
-  List<Purchase> prepareHolds(int holds) throws IOException, OnSaleException, InterruptedException {
-    if (!hasEventForHolds) {
-      putOnSale(HttpPurchaseProtocol.eventKey(0));
-      hasEventForHolds = true;
-    }
-    return LongStream.range(0, holds)
-        .mapToObj(each -> new Purchase(each, each % Purchase.PER_EVENT))
         .toList();
   }
 
