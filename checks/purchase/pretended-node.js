@@ -49,8 +49,6 @@ export class PretendedNode {
     this.owners = new Map();
     this.orders = new Map();
     this.answered = new Map();
-    /** Whether a rolling upgrade is unfinished. */
-    this.upgrading = false;
     this.storesBuyers = true;
     /** The tokens and orders whose signatures are no longer accepted. */
     this.withdrawn = new Set();
@@ -99,7 +97,7 @@ export class PretendedNode {
       return agree(READ[below]);
     }
     if (below === '/purchases') {
-      return this.upgrading ? refuse('BEHAVIOUR_TOO_OLD') : this.startPurchase(body);
+      return this.startPurchase(body);
     }
     if (this.remaining(body.holdToken) === 0) {
       return refuse('TOKEN_EXPIRED');

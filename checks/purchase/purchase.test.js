@@ -128,15 +128,6 @@ describe('a direct checkout', () => {
     assert.deepEqual([tab.state, tab.held, node.answered.size], ['paying', SEATS, 1]);
   });
 
-  it('should take separate steps during an upgrade', async () => {
-    const { node, tab } = await buyerIn('choosing');
-    node.upgrading = true;
-
-    await tab.do(buyChosen);
-
-    assert.deepEqual([tab.state, tab.held, tab.said], ['paying', SEATS, []]);
-  });
-
   it('should keep the seats of a declined card', async () => {
     const { tab } = await buyerIn('choosing');
     await tab.do(buyChosen);
@@ -393,11 +384,11 @@ describe("a link's source", () => {
     });
   }
 
-  it('should be left out for an older node', async (test) => {
+  it('should be left out when it is rejected', async (test) => {
     assert.deepEqual(await sourcesSent(test, UNKNOWN), [SOURCE, undefined]);
   });
 
-  it('should be sent again when a newer node has opened the order with it', async (test) => {
+  it('should be sent again when an earlier attempt has opened the order with it', async (test) => {
     assert.deepEqual(await sourcesSent(test, UNKNOWN, REUSED), [SOURCE, undefined, SOURCE]);
   });
 });

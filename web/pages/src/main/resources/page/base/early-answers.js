@@ -28,7 +28,7 @@ export async function fetchEarly(address, options, freshMillis = FRESH_MILLIS) {
 }
 
 /**
- * Answers the next read of several of an event's resources with one request. If that fails, as it does on an older node,
+ * Answers the next read of several of an event's resources with one request. If that fails,
  * each is read from its own route.
  * @param {string} base the event's path
  * @param {Record<string, string>} paths below it, by the field of the overview

@@ -73,14 +73,13 @@ export class LineDesk {
    * @returns {Promise<number>}
    */
   async timeOf(holdToken) {
-    const read = (/** @type {string} */ base) => fetch(`${base}/hold-tokens/${encodeURIComponent(holdToken)}`, {
+    // The event's route needs no other cell.
+    const read = () => fetch(`/v1/events/${encodeURIComponent(this.event)}/hold-tokens/${encodeURIComponent(holdToken)}`, {
       headers: { authorization: `Bearer ${this.key}` },
       signal: AbortSignal.timeout(TRY_MILLIS),
     });
     for (let tries = 0; ; tries++) {
-      // The event's route needs no other cell. During an upgrade, older nodes do not have it.
-      const response = await read(`/v1/events/${encodeURIComponent(this.event)}`)
-        .then((first) => (first.status === 404 ? read('/v1') : first)).catch(() => null);
+      const response = await read().catch(() => null);
       const known = response?.ok ? await response.json().catch(() => null) : null;
       if (known) {
         return known.remainingMillis;

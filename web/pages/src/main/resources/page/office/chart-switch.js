@@ -60,7 +60,7 @@ export async function outdatedDates(desk, event, newest) {
   return outdated;
 }
 
-/** A date may just have been deleted, and an older node lacks some routes. @param {{status?: number}} error */
+/** A date may just have been deleted. @param {{status?: number}} error */
 function ignoreMissing(error) {
   if (error.status !== 404) {
     throw error;

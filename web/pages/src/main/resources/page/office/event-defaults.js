@@ -53,12 +53,7 @@ export function withTemplate(prices, template) {
  * @param {boolean} ticketList
  */
 export async function applyDefaults(desk, event, template, ticketList) {
-  await desk.put(eventPath(event, 'checkout'), { ...CHECKOUT, ticketList }).catch((/** @type {any} */ error) => {
-    // A cluster in the middle of an upgrade does not have these settings yet.
-    if (error.code !== 'BEHAVIOUR_TOO_OLD') {
-      throw error;
-    }
-  });
+  await desk.put(eventPath(event, 'checkout'), { ...CHECKOUT, ticketList });
   if (template?.ways) {
     await desk.put(eventPath(event, 'payment-ways'), template.ways);
   }

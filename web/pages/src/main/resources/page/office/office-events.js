@@ -92,15 +92,7 @@ export class OfficeEvents extends OfficePart {
    */
   fetchRuns(period) {
     const limit = PAGE_SIZES[period];
-    return this.desk.pages(`/v1/runs?limit=${limit}&past=${period === 'past'}`, this.pages[period]).catch(async (/** @type {{status: number}} */ error) => {
-      if (error.status !== 404) {
-        throw error;
-      }
-      // During an upgrade, an older node or cell can list only single events.
-      const list = await this.desk.names.listReachable(period, { limit }, this.pages[period]);
-      return { ...list, items: list.items.map((/** @type {{key: string, calledOff?: boolean}} */ event) =>
-        ({ ...event, event: event.key, dates: [{ ...event, locked: event.calledOff && 'cancelled' }] })) };
-    });
+    return this.desk.pages(`/v1/runs?limit=${limit}&past=${period === 'past'}`, this.pages[period]);
   }
 
   /** @param {Period} period */

@@ -24,7 +24,6 @@ export class OfficeWarmUp extends OfficePart {
     this.status = null;
   }
 
-  /** An older node has no such route; nothing is shown then. */
   connectedCallback() {
     super.connectedCallback();
     this.repeat(REFRESH_MILLIS, async () => {

@@ -53,13 +53,7 @@ export async function saveForDates(part, aspect, save, settings = aspect === 'de
  * @returns {Promise<RunDate[]>}
  */
 async function otherDates({ desk, event }) {
-  const { dates } = await desk.get(eventPath(event, 'run')).catch((/** @type {OfficeRefusal} */ error) => {
-    // During an upgrade, an older node may respond.
-    if (error.status !== 404) {
-      throw error;
-    }
-    return { dates: [] };
-  });
+  const { dates } = await desk.get(eventPath(event, 'run'));
   return dates.filter((/** @type {RunDate} */ { key }) => key !== event);
 }
 

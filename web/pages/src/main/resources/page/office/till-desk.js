@@ -58,10 +58,8 @@ export class TillDesk {
     this.token = '';
     this.held = '';
     if (token) {
-      // The event's route waits for no other shard. During an upgrade, older nodes do not have it.
-      await this.desk.delete(eventPath(this.event, 'hold-tokens', token))
-        .catch((/** @type {{status?: number}} */ error) => error.status === 404 && this.desk.delete(`/v1/hold-tokens/${token}`))
-        .catch(() => null);
+      // The event's route waits for no other shard.
+      await this.desk.delete(eventPath(this.event, 'hold-tokens', token)).catch(() => null);
     }
   }
 

@@ -5,9 +5,6 @@ import { Refusal, randomKey } from './shop-desk.js';
 
 /** @typedef {import('./shop.js').Shop} Shop */
 
-/** How old and new nodes reject `POST …/purchases` while a rolling upgrade is unfinished. */
-const UNSUPPORTED = new Set(['PATH_UNKNOWN', 'BEHAVIOUR_TOO_OLD']);
-
 /** The backoff between rounds of retries, as a number of doublings. */
 const BACKOFF = 3;
 
@@ -17,8 +14,8 @@ export function buyChosen(shop) {
   return shop.attemptHold(async () => {
     const shown = shop.priceWatch.total;
     // A purchase's order would leave out what is held already.
-    const order = shop.held.size === 0 ? await startPurchase(shop) : null;
-    if (order) {
+    if (shop.held.size === 0) {
+      const order = await startPurchase(shop);
       shop.lapsed = null;
       await till.resume(order);
       shop.priceWatch.compare(shown, order.total);
@@ -33,7 +30,7 @@ export function buyChosen(shop) {
   });
 }
 
-/** Holds and orders with one request, which a reload repeats. Returns null if the nodes cannot do that yet. @param {Shop} shop */
+/** Holds and orders with one request, which a reload repeats. @param {Shop} shop */
 async function startPurchase(shop) {
   const { basket, lease, till } = shop;
   const token = lease.issuedToken ? { holdToken: lease.issuedToken } : { holdMillis: lease.wholeMillis, ...shop.buyer };
@@ -49,9 +46,6 @@ async function startPurchase(shop) {
   } catch (error) {
     till.dropOpening();
     shop.keep();
-    if (error instanceof Refusal && UNSUPPORTED.has(error.code)) {
-      return null;
-    }
     throw error;
   }
 }

@@ -53,8 +53,8 @@ export class EventDesk {
   }
 
   /**
-   * Opens an order, without its source if that is rejected, as older nodes do. A reused key means that the request was
-   * carried out in its other form, and the response was lost.
+   * Opens an order, without its source if that is rejected, as one with too many parameters is. A reused key means that
+   * the request was carried out in its other form, and the response was lost.
    * @param {string} path below the event's
    * @param {{key: string, body: {holdToken?: string, source?: object}} | null} opening
    */

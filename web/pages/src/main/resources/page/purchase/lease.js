@@ -96,13 +96,11 @@ export class Lease {
   }
 
   /**
-   * The event's route waits for no other shard or cell. During an upgrade, older nodes do not have it.
+   * The event's route waits for no other shard or cell.
    * @param {string} token
    */
   readToken(token, query = '') {
-    const { desk } = this;
-    const path = `/hold-tokens/${token}${query}`;
-    return desk.ask('GET', desk.base + path).catch((error) => (error.status === 404 ? desk.ask('GET', `/v1${path}`) : Promise.reject(error)));
+    return this.desk.ask('GET', `${this.desk.base}/hold-tokens/${token}${query}`);
   }
 
   /**

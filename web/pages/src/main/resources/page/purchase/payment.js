@@ -32,17 +32,11 @@ export async function payUntilAnswered(desk, asked, means, till) {
     throw error;
   };
   const paySeparately = async (/** @type {Refusal} */ error) => {
-    const olderNode = error.code === 'FIELD_UNKNOWN';
-    if (!body.buyer || !(olderNode || LOG_FAILURES.has(error.code))) {
+    if (!body.buyer || !LOG_FAILURES.has(error.code)) {
       throw error;
     }
-    const stored = desk.ask('PUT', `${desk.base}${pathOf(asked)}/buyer`, { ...body.buyer, key: asked.key });
+    desk.ask('PUT', `${desk.base}${pathOf(asked)}/buyer`, { ...body.buyer, key: asked.key }).catch(() => till.buyerNotStored());
     delete body.buyer;
-    if (olderNode) {
-      await stored;
-    } else {
-      stored.catch(() => till.buyerNotStored());
-    }
     return pay().catch((again) => Promise.reject(error.unknown && again.passing ? error : again));
   };
   try {

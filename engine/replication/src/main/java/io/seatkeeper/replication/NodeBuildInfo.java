@@ -1,6 +1,7 @@
 package io.seatkeeper.replication;
 
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.core.version.VersionedFeature;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -9,12 +10,15 @@ import java.util.Properties;
 /**
  * The build that a node runs, as reported to its peers.
  *
- * @param version its version; empty for a build that does not say
- * @param behaviour the newest behaviour version that it knows; 0 for a build that does not say
+ * @param version its version
+ * @param behaviour the newest feature version that it supports
  */
 public record NodeBuildInfo(String version, int behaviour) {
-  /** Stands for builds that are too old to report this. */
-  public static final NodeBuildInfo UNKNOWN = new NodeBuildInfo("", 0);
+  /**
+   * The lowest feature version at which a node serves requests: the newest of the previous release.
+   * The engine keeps all earlier ones, because their logs must still replay.
+   */
+  public static final int MINIMUM_VERSION = VersionedFeature.RESTORED_ALLOCATIONS.sinceVersion();
 
   private static final NodeBuildInfo OWN = read("build.properties");
 
@@ -45,7 +49,7 @@ public record NodeBuildInfo(String version, int behaviour) {
         build.getProperty("version", "unknown"),
         Math.clamp(
             Integer.parseInt(build.getProperty("behaviour", newest)),
-            SeatEngine.OLDEST_BEHAVIOUR,
+            MINIMUM_VERSION,
             SeatEngine.NEWEST_BEHAVIOUR));
   }
 }

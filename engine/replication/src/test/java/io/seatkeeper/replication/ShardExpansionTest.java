@@ -144,7 +144,7 @@ final class ShardExpansionTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"22,1,requires feature version 23", "23,64,up to 64 shards"})
+  @CsvSource({"29,1,has not reached feature version 30", "30,64,up to 64 shards"})
   void shouldSayWhyItAddsNothing(int version, int count, String reason) {
     try (Cluster cluster = Cluster.sellingSeats(root, 1, 1, 1000)) {
       start(cluster, 1, version);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.ClusterSetup;
@@ -137,7 +136,7 @@ final class VoterPlacementTest {
       Hall.putOnSale(cluster.node(0), 10);
       Nodes.submit(
           cluster.node(0),
-          Request.unkeyed(new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion())));
+          Request.unkeyed(new SwitchBehaviour(NodeBuildInfo.MINIMUM_VERSION)));
 
       awaitKnown(cluster, "main", 4);
       moveVote(cluster, "main", 1, 3);

@@ -3,7 +3,6 @@ package io.seatkeeper.systemtests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Route;
 import io.seatkeeper.systemtests.BrowserFixture.Show;
 import io.seatkeeper.systemtests.PageVisitor.Look;
 import io.seatkeeper.testsupport.Started;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The ticket list sells with two requests, and with five while older nodes run. */
+/** The ticket list sells with two requests. */
 @Tag("slow")
 class DirectCheckoutTest {
   private static final String MAIL = "ada@example.org";
@@ -121,33 +120,6 @@ class DirectCheckoutTest {
     buyer.picture("direct-checkout-desktop");
     pay(MAIL);
     assertOneSale();
-  }
-
-  @Test
-  void shouldSellThroughAnOlderNode() {
-    buyer.page().route("**/{overview,purchases}", route -> reject(route, 404, "PATH_UNKNOWN"));
-    buyer
-        .page()
-        .route(
-            "**/payment",
-            route -> {
-              if (new JsonObject(route.request().postData()).containsKey("buyer")) {
-                reject(route, 400, "FIELD_UNKNOWN");
-              } else {
-                route.resume();
-              }
-            });
-
-    checkOut(show.url());
-    pay(MAIL);
-
-    assertOneSale();
-    assertThat(writes).containsSubsequence("hold-tokens", "holds", "orders", "buyer", "payment");
-  }
-
-  private static void reject(Route route, int status, String code) {
-    route.fulfill(
-        new Route.FulfillOptions().setStatus(status).setBody(JsonObject.of("code", code).encode()));
   }
 
   private void checkOut(String url) {

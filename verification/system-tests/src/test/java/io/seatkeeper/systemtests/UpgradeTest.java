@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.core.engine.SeatEngine;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.systemtests.releases.Release;
 import io.seatkeeper.testsupport.Repository;
 import io.seatkeeper.testsupport.RequiredProgram;
@@ -85,7 +86,7 @@ class UpgradeTest {
   void shouldUpgradeAClusterDuringAShortSale() throws Exception {
     assertUpgradesDuringASaleOf(
         FEW_SECONDS,
-        OtherBuild.saying(folder.resolve("previous/seatkeeper-server.jar"), "0.0.9", 2));
+        OtherBuild.saying(folder.resolve("previous/seatkeeper-server.jar"), "0.0.9", NodeBuildInfo.MINIMUM_VERSION));
   }
 
   private void assertUpgradesDuringASaleOf(String seconds, Path previous) throws Exception {

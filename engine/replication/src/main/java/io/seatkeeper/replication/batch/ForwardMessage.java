@@ -32,8 +32,7 @@ public final class ForwardMessage {
   /**
    * Commands for one group.
    *
-   * <p>Only non-empty contexts are encoded, each with its command's position. They come last, so
-   * that older builds ignore them.
+   * <p>Only non-empty contexts are encoded, each with its command's position.
    *
    * @param contexts a trace context for each command; mostly empty
    */

@@ -1,8 +1,7 @@
 package io.seatkeeper.replication.cell;
 
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.ShardRouter;
+import io.seatkeeper.replication.coordination.ShardSetup;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
@@ -110,13 +109,7 @@ public final class CellOperations {
     if (router.cells().isPrimary()) {
       throw new PeerRefusedException("The primary cell cannot be retired.");
     }
-    if (!VersionedFeature.CELL_MOVES.isEnabledAt(
-        router.catalogue().read(ShardView::behaviourVersion))) {
-      throw new PeerRefusedException(
-          "Retiring a cell requires feature version "
-              + VersionedFeature.CELL_MOVES.sinceVersion()
-              + ".");
-    }
+    ShardSetup.requireMinimumVersion(router.catalogue());
     documents.store(RETIRING, Boolean.toString(retiring));
     if (!retiring) {
       return "The cell takes events again.";

@@ -237,6 +237,7 @@ public final class CellRegistry implements AutoCloseable {
   private synchronized byte[] add(PeerReader request) throws InterruptedException {
     String name = request.text();
     CellDirectory stored = latest();
+    ShardSetup.requireMinimumVersion(catalogue.shard());
     CellDirectory directory = stored.others().isEmpty() ? becomePrimary() : stored;
     if (directory.find(identity.cluster()).isEmpty()) {
       throw new PeerRefusedException(

@@ -1,7 +1,6 @@
 package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.state.ShardPlacementView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.NodeConfig;
 import io.seatkeeper.replication.NodeStartException;
@@ -270,14 +269,6 @@ public final class ClusterSetup implements AutoCloseable {
    */
   private PeerReader callCell(String cell, PeerMethod method, PeerWriter request) {
     List<PeerStatus> nodes = discover(cell).requireNodes();
-    int needed = VersionedFeature.CELLS.sinceVersion();
-    if (nodes.stream()
-        .flatMap(node -> node.groups().stream().limit(1))
-        .allMatch(log -> log.behaviour() < needed)) {
-      throw new PeerRefusedException(
-          "Cells require feature version %d. Upgrade all nodes, then run 'admin behaviour --switch'."
-              .formatted(needed));
-    }
     return new PeerReader(
         OperatorCommandRouter.awaitResponse(
             peers.call(

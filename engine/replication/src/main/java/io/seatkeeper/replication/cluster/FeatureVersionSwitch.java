@@ -4,7 +4,6 @@ import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.BehaviourSwitched;
-import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
@@ -72,12 +71,9 @@ final class FeatureVersionSwitch {
   }
 
   static String unsupportedMessage(PeerStatus node, int version) {
-    String what =
-        node.build().equals(NodeBuildInfo.UNKNOWN)
-            ? "does not report which feature versions its build supports"
-            : "supports feature versions only up to " + node.build().behaviour();
-    return "%s (%s) %s, so nothing was switched to %d. Upgrade it first, then try again."
-        .formatted(node.name(), node.address(), what, version);
+    return "%s (%s) supports feature versions only up to %d, so nothing was switched to %d."
+            .formatted(node.name(), node.address(), node.build().behaviour(), version)
+        + " Upgrade it first, then try again.";
   }
 
   private static PeerStatus awaitStatus(

@@ -2,7 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
@@ -59,7 +59,7 @@ record LogRpcHandler(
     RaftPeer peer = RaftNode.peer(request.text(), request.text());
     removal.rejectIfRemoved(group, peer);
     boolean mayVote = request.bool();
-    int knows = request.hasMore() ? (int) request.number() : Integer.MAX_VALUE;
+    int knows = (int) request.number();
     membership.runExclusively(
         () -> {
           int needed =
@@ -67,7 +67,7 @@ record LogRpcHandler(
           // The founder sets a new cell's feature version only while it is the sole member.
           if (identity.cell() != Cell.PRIMARY
               && group.equals(DataDirectory.MAIN)
-              && !VersionedFeature.CELLS.isEnabledAt(needed)) {
+              && needed < NodeBuildInfo.MINIMUM_VERSION) {
             throw new PeerRefusedException("The cell's first node is still starting.");
           }
           if (knows < needed) {

@@ -92,11 +92,12 @@ final class NodeRemoval {
               + " yet. Join it, start it, and try again.");
     }
     requireMajority(member, members, leaving);
+    // A dead member keeps an old cluster from the minimum version, so removal must work below it.
     if (!VersionedFeature.DOCUMENTS.isEnabledAt(
         catalogue.shard().read(ShardView::behaviourVersion))) {
       throw new PeerRefusedException(
-          "The cluster's feature version is too old to record removed nodes. See 'admin"
-              + " behaviour'.");
+          "The cluster's feature version is too old to record removed nodes. Join a new node,"
+              + " and let a repair replace this one.");
     }
     if (!dryRun) {
       if (member.isSelf(leaving)) {

@@ -10,7 +10,6 @@ import io.seatkeeper.replication.storage.NodeIdentity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NoSuchElementException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The status that a node reports to its peers.
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param diskTrusted whether its disk may carry sales
  * @param ages how old data directories are
  * @param openMillis for how long it has been open for requests; 0 while it is not
- * @param profile null for a build that neither places voters nor shares work
+ * @param profile the facts by which work is assigned to it
  */
 public record PeerStatus(
     String node,
@@ -50,9 +49,7 @@ public record PeerStatus(
     boolean diskTrusted,
     Ages ages,
     long openMillis,
-    @Nullable Profile profile) {
-  /** The uptime assumed for builds that do not report it, so that they count as warmed up. */
-  static final long OPEN_UNKNOWN = Long.MAX_VALUE;
+    Profile profile) {
 
   /** A node that has been open for less is still slow, because its code is being compiled. */
   public static final long WARM_MILLIS = 30_000;
@@ -62,7 +59,7 @@ public record PeerStatus(
     groups = List.copyOf(groups);
   }
 
-  /** The status of a build that reports neither disk health nor uptime. */
+  /** The status of a healthy node that has long been open, and is assigned no work by peers. */
   public PeerStatus(
       String node,
       String cluster,
@@ -93,16 +90,16 @@ public record PeerStatus(
         build,
         true,
         Ages.UNKNOWN,
-        OPEN_UNKNOWN,
-        null);
+        Long.MAX_VALUE,
+        new Profile("", 0, 0, 0, "", CellDirectory.NONE));
   }
 
   /**
    * The facts by which work is assigned to a node.
    *
    * @param loadPermille the share of its processors that it has used recently
-   * @param servedLogs how many sales logs it serves; 0 for a build that cannot add shards
-   * @param heapBytes its maximum heap; 0 for such a build
+   * @param servedLogs how many sales logs it serves
+   * @param heapBytes its maximum heap
    */
   public record Profile(
       String zone,
@@ -110,37 +107,19 @@ public record PeerStatus(
       long servedLogs,
       long heapBytes,
       String cell,
-      CellDirectory cells) {
-    public Profile(String zone, long loadPermille, long servedLogs, long heapBytes) {
-      this(zone, loadPermille, servedLogs, heapBytes, "", CellDirectory.NONE);
-    }
-
-    private static Profile read(PeerReader from) {
-      String zone = from.text();
-      long load = from.number();
-      return from.hasMore()
-          ? new Profile(
-              zone,
-              load,
-              from.number(),
-              from.number(),
-              from.hasMore() ? from.text() : "",
-              from.hasMore() ? readCells(from) : CellDirectory.NONE)
-          : new Profile(zone, load, 0, 0);
-    }
-  }
+      CellDirectory cells) {}
 
   public Locality locality() {
-    return new Locality(region, profile == null ? "" : profile.zone);
+    return new Locality(region, profile.zone);
   }
 
   /** Its value of {@code node.cell}; empty if not set. */
   public String cell() {
-    return profile == null ? "" : profile.cell;
+    return profile.cell;
   }
 
   public CellDirectory cells() {
-    return profile == null ? CellDirectory.NONE : profile.cells;
+    return profile.cells;
   }
 
   /** Whether the node is open, and neither draining nor short of a working disk. */
@@ -168,7 +147,7 @@ public record PeerStatus(
    * @param logMillis the log's elapsed time as the node has it
    * @param leader the leader's id as the node knows it; empty for none
    * @param peers the members as the node knows them
-   * @param behaviour the state's feature version; 0 if not reported
+   * @param behaviour the state's feature version
    */
   public record Log(
       String group,
@@ -211,8 +190,7 @@ public record PeerStatus(
   }
 
   byte[] toBytes() {
-    PeerWriter writer =
-        new PeerWriter()
+    return new PeerWriter()
             .text(node)
             .text(cluster)
             .number(incarnation)
@@ -234,17 +212,14 @@ public record PeerStatus(
             .bool(diskTrusted)
             .number(ages.own())
             .number(ages.requester())
-            .number(openMillis);
-    if (profile != null) {
-      writer
-          .text(profile.zone)
-          .number(profile.loadPermille)
-          .number(profile.servedLogs)
-          .number(profile.heapBytes)
-          .text(profile.cell)
-          .text(profile.cells.toText());
-    }
-    return writer.toBytes();
+            .number(openMillis)
+            .text(profile.zone)
+            .number(profile.loadPermille)
+            .number(profile.servedLogs)
+            .number(profile.heapBytes)
+            .text(profile.cell)
+            .text(profile.cells.toText())
+            .toBytes();
   }
 
   private static void write(PeerWriter writer, Log log) {
@@ -261,12 +236,13 @@ public record PeerStatus(
   }
 
   /**
-   * Decodes a status. Builds from before feature versions end it after the logs; fields that newer
-   * builds append are ignored.
+   * Decodes a status; fields that newer builds append are ignored.
+   *
+   * @throws PeerRefusedException when it is malformed, or its build is too old to work with
    */
   public static PeerStatus decode(byte[] message) {
     PeerReader reader = new PeerReader(message);
-    PeerStatus old =
+    PeerStatus head =
         new PeerStatus(
             reader.text(),
             reader.text(),
@@ -280,12 +256,17 @@ public record PeerStatus(
             reader.number(),
             reader.list(from -> new Clock(from.text(), from.number(), from.number())),
             reader.list(PeerStatus::readLog),
-            NodeBuildInfo.UNKNOWN);
-    return reader.hasMore() ? old.readBuild(reader) : old;
+            new NodeBuildInfo(reader.text(), (int) reader.number()));
+    if (!head.build.supportsVersion(NodeBuildInfo.MINIMUM_VERSION)) {
+      throw new PeerRefusedException(
+          "%s (%s) supports feature versions only up to %d, and cannot run beside this build."
+                  .formatted(head.name, head.address, head.build.behaviour())
+              + " Stop all nodes, install this build on each, and start them again.");
+    }
+    return head.readRest(reader);
   }
 
-  private PeerStatus readBuild(PeerReader reader) {
-    NodeBuildInfo build = new NodeBuildInfo(reader.text(), (int) reader.number());
+  private PeerStatus readRest(PeerReader reader) {
     List<Integer> behaviours = reader.list(from -> (int) from.number());
     if (behaviours.size() != groups.size()) {
       throw new PeerRefusedException(
@@ -309,10 +290,16 @@ public record PeerStatus(
         clocks,
         logs,
         build,
-        !reader.hasMore() || reader.bool(),
-        reader.hasMore() ? new Ages(reader.number(), reader.number()) : Ages.UNKNOWN,
-        reader.hasMore() ? reader.number() : OPEN_UNKNOWN,
-        reader.hasMore() ? Profile.read(reader) : null);
+        reader.bool(),
+        new Ages(reader.number(), reader.number()),
+        reader.number(),
+        new Profile(
+            reader.text(),
+            reader.number(),
+            reader.number(),
+            reader.number(),
+            reader.text(),
+            readCells(reader)));
   }
 
   private static Log readLog(PeerReader reader) {

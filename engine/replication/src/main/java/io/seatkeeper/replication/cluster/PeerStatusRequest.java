@@ -24,7 +24,7 @@ public record PeerStatusRequest(String cluster, String node, String address) {
   }
 
   /**
-   * Decodes a request; null if it has no sender, as from the command line and older builds.
+   * Decodes a request; null if it has no sender, as from the command line.
    *
    * @throws PeerRefusedException when the sender is malformed
    */

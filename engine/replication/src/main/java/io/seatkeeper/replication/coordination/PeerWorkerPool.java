@@ -21,7 +21,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -80,7 +79,7 @@ public final class PeerWorkerPool implements WorkerPool {
     PeerStatus self = nodes.getFirst();
     PeerStatus best =
         nodes.stream()
-            .filter(node -> node.profile() != null && node.build().equals(self.build()))
+            .filter(node -> node.build().equals(self.build()))
             .filter(
                 node -> node.votes() && node.isAvailable() && node.region().equals(self.region()))
             .filter(node -> !isSuspended(node, kind))
@@ -120,7 +119,7 @@ public final class PeerWorkerPool implements WorkerPool {
   }
 
   private double expectedLoad(PeerStatus node) {
-    return (Objects.requireNonNull(node.profile()).loadPermille() + IDLE_PERMILLE)
+    return (node.profile().loadPermille() + IDLE_PERMILLE)
         * (1 + WEIGHT_OF_CHOICE * Collections.frequency(chosen, node.node()));
   }
 

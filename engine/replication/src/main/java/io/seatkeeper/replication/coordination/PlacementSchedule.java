@@ -45,7 +45,7 @@ final class PlacementSchedule {
     }
     return now - changedNanos >= AFTER_CHANGE.toNanos()
         && nodes.stream().map(PeerStatus::build).distinct().count() == 1
-        && nodes.stream().allMatch(node -> node.profile() != null && !isWarmingUp(node));
+        && nodes.stream().noneMatch(PlacementSchedule::isWarmingUp);
   }
 
   private static boolean isWarmingUp(PeerStatus node) {

@@ -1,7 +1,5 @@
 package io.seatkeeper.replication.coordination;
 
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.PeerStatus;
@@ -44,10 +42,7 @@ record RegionPreferences(Shard catalogue, ClusterAdminClient cluster) {
           "No node in region %s may vote. Choose one of: %s."
               .formatted(region, String.join(", ", regions)));
     }
-    if (!VersionedFeature.DOCUMENTS.isEnabledAt(catalogue.read(ShardView::behaviourVersion))) {
-      throw new PeerRefusedException(
-          "The cluster's feature version is too old to record this. See 'admin behaviour'.");
-    }
+    ShardSetup.requireMinimumVersion(catalogue);
     new ClusterDocuments(catalogue).store(PREFIX + log, region.isEmpty() ? ANY : region);
     return new byte[0];
   }

@@ -1,7 +1,5 @@
 package io.seatkeeper.replication.coordination;
 
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.cluster.Replica;
@@ -17,7 +15,6 @@ import io.seatkeeper.replication.time.TimeSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,12 +70,7 @@ public final class ShardExpansion {
 
   /** Shards that an interrupted command has announced count towards the number. */
   private synchronized List<String> announce(long count) throws InterruptedException {
-    if (!VersionedFeature.ADDING_SHARDS.isEnabledAt(
-        catalogue.shard().read(ShardView::behaviourVersion))) {
-      throw new PeerRefusedException(
-          "Adding shards requires feature version %d. Upgrade all nodes, then run 'admin behaviour --switch'."
-              .formatted(VersionedFeature.ADDING_SHARDS.sinceVersion()));
-    }
+    ShardSetup.requireMinimumVersion(catalogue.shard());
     AddedShards added = catalogue.shard().read(AddedShards::readFrom);
     int shards = identity.shards() + added.activated().size();
     if (count < 1 || count > NodeIdentity.MAX_SHARDS - shards) {
@@ -94,7 +86,7 @@ public final class ShardExpansion {
     }
     cluster
         .reachableNodes()
-        .forEach(node -> requireHeap(node.name(), profileOf(node).heapBytes(), shards + count));
+        .forEach(node -> requireHeap(node.name(), node.profile().heapBytes(), shards + count));
     if (shards == 1) {
       ShardSetup.prepareSoleShard(catalogue.shard());
     }
@@ -152,15 +144,11 @@ public final class ShardExpansion {
     return Stream.concat(
             cluster.nodes().stream()
                 .filter(
-                    node -> !node.reachable() || profileOf(node.status()).servedLogs() <= ordinal)
+                    node -> !node.reachable() || node.status().profile().servedLogs() <= ordinal)
                 .map(node -> node.status().name()),
             cluster.neverSeenMembers().stream().map(PeerStatus.Peer::address))
         .distinct()
         .sorted()
         .toList();
-  }
-
-  private static PeerStatus.Profile profileOf(PeerStatus node) {
-    return Objects.requireNonNullElse(node.profile(), new PeerStatus.Profile("", 0, 0, 0));
   }
 }

@@ -6,7 +6,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
@@ -55,13 +55,21 @@ public final class ShardSetup {
     submit(shard, List.of(eventNumbers(cellOf(catalogue), ordinal)));
   }
 
-  /** Gives the logs of a new cell their feature version and event numbers. */
+  /**
+   * Rejects an operator's command that reaches a node over the peer port while its cluster is still
+   * on its way to the minimum feature version. Members on an old build could not read the result.
+   */
+  public static void requireMinimumVersion(Shard catalogue) {
+    if (catalogue.read(ShardView::behaviourVersion) < NodeBuildInfo.MINIMUM_VERSION) {
+      throw new PeerRefusedException(
+          "The cluster has not reached feature version %d yet. Start all its nodes on this build, then try again."
+              .formatted(NodeBuildInfo.MINIMUM_VERSION));
+    }
+  }
+
+  /** Gives the logs of a new cell their event numbers. */
   public static void initialiseCell(int cell, List<Shard> shards) throws InterruptedException {
-    int version = VersionedFeature.CELLS.sinceVersion();
     for (Shard shard : shards) {
-      if (shard.read(ShardView::behaviourVersion) < version) {
-        submit(shard, List.of(new Command.SwitchBehaviour(version)));
-      }
       if (!isInitialised(shard)) {
         submit(shard, List.of(eventNumbers(cell, shards.indexOf(shard))));
       }

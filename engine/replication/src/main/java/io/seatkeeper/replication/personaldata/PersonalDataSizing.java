@@ -4,7 +4,6 @@ import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
-import io.seatkeeper.replication.cluster.PeerStatus;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -40,12 +39,7 @@ public final class PersonalDataSizing {
   private static LongStream heapsOf(ClusterAdminClient cluster) {
     return LongStream.concat(
         cluster.neverSeenMembers().stream().mapToLong(_ -> UNKNOWN),
-        cluster.nodes().stream().mapToLong(node -> heapOf(node.status())));
-  }
-
-  private static long heapOf(PeerStatus node) {
-    PeerStatus.Profile profile = node.profile();
-    return profile == null ? UNKNOWN : profile.heapBytes();
+        cluster.nodes().stream().mapToLong(node -> node.status().profile().heapBytes()));
   }
 
   /** Whether every node of the cell has a feature. */
@@ -55,6 +49,7 @@ public final class PersonalDataSizing {
 
   /** Empty while the limits must stay: a node whose heap is unknown might be the smallest. */
   Optional<PersonalDataLimits> targetLimits() {
+    // The backup that a single node makes before its switch must suit the build that it came from.
     if (!cellSupports(VersionedFeature.PERSONAL_DATA_LIMITS)) {
       return Optional.empty();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.NodeHealth;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.replication.storage.NodeIdentity;
 import io.seatkeeper.replication.time.TimeSource;
@@ -52,11 +53,11 @@ class DiskRollbackDetectorTest {
         1,
         List.of(),
         List.of(),
-        NodeBuildInfo.UNKNOWN,
+        NodeBuildInfo.current(),
         true,
         new PeerStatus.Ages(age, known),
         0,
-        null);
+        new PeerStatus.Profile("", 0, 0, 0, "", CellDirectory.NONE));
   }
 
   @Test

@@ -76,7 +76,6 @@ class FeatureVersionSwitchTest {
   @Test
   void shouldKnowWhatItsOwnBuildKnows() {
     assertThat(new NodeBuildInfo("0.1.0", OLDER).supportsVersion(NEWEST)).isFalse();
-    assertThat(NodeBuildInfo.UNKNOWN.supportsVersion(SeatEngine.OLDEST_BEHAVIOUR)).isFalse();
     assertThat(NodeBuildInfo.current().behaviour()).isEqualTo(NEWEST);
     assertThat(NodeBuildInfo.current().version()).isNotEqualTo("unknown").doesNotContain("$");
   }

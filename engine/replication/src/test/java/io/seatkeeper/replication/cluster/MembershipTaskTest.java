@@ -38,6 +38,6 @@ final class MembershipTaskTest {
         1,
         List.of(),
         List.of(),
-        NodeBuildInfo.UNKNOWN);
+        NodeBuildInfo.current());
   }
 }

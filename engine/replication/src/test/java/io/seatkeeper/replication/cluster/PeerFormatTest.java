@@ -18,12 +18,10 @@ import io.seatkeeper.replication.Releases;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.batch.LeaderForwarder;
-import io.seatkeeper.replication.peer.PeerReader;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerWriter;
 import io.seatkeeper.replication.peer.ShardPlacementsMessage;
 import io.seatkeeper.replication.state.SeatEngineStateMachine;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -76,11 +74,6 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldReadTheHelloOfABuildThatDoesNotSayWhatItKnows() throws IOException {
-    assertThat(PeerStatus.decode(kept("hello"))).isEqualTo(hello(NodeBuildInfo.UNKNOWN, 0));
-  }
-
-  @Test
   void shouldSayHelloSoThatAnEarlierBuildReadsIt() throws IOException {
     byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
@@ -88,39 +81,20 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldReadTheHelloOfALaterBuildThatSaysMore() throws IOException {
-    ByteArrayOutputStream current = new ByteArrayOutputStream();
-    current.writeBytes(hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes());
-    current.writeBytes(new PeerWriter().text("z1").number(250).number(3).number(99).toBytes());
-    PeerStatus beforeCells = PeerStatus.decode(current.toByteArray());
-    current.writeBytes(new PeerWriter().text("").text("0\n").toBytes());
-    byte[] said = current.toByteArray();
+  void shouldReadTheHelloOfALaterBuildThatSaysMore() {
+    PeerStatus status = hello(NodeBuildInfo.current(), NodeBuildInfo.MINIMUM_VERSION);
+    byte[] message = status.toBytes();
 
-    PeerStatus read = PeerStatus.decode(Arrays.copyOf(said, said.length + 5));
-
-    assertThat(read.toBytes()).isEqualTo(said);
-    assertThat(read).isEqualTo(beforeCells);
-    assertThat(read.profile()).isEqualTo(new PeerStatus.Profile("z1", 250, 3, 99));
-    assertThat(read.build().supportsVersion(4)).isTrue();
-    assertThat(read.build().supportsVersion(5)).isFalse();
+    assertThat(PeerStatus.decode(Arrays.copyOf(message, message.length + 5))).isEqualTo(status);
   }
 
   @Test
-  void shouldReadTheHelloOfABuildThatDoesNotSayHowOldDirectoriesAre() {
-    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
+  void shouldRejectTheHelloOfABuildBeforeThePreviousRelease() {
+    byte[] message = hello(new NodeBuildInfo("0.2.0", 22), 22).toBytes();
 
-    PeerStatus read = PeerStatus.decode(Arrays.copyOf(said, said.length - 3 * Long.BYTES));
-
-    assertThat(read.ages()).isEqualTo(PeerStatus.Ages.UNKNOWN);
-  }
-
-  @Test
-  void shouldNotWaitForABuildThatDoesNotSayForHowLongItIsOpen() {
-    byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
-
-    PeerStatus read = PeerStatus.decode(Arrays.copyOf(said, said.length - Long.BYTES));
-
-    assertThat(read.openMillis()).isEqualTo(PeerStatus.OPEN_UNKNOWN);
+    assertThatExceptionOfType(PeerRefusedException.class)
+        .isThrownBy(() -> PeerStatus.decode(message))
+        .withMessageContainingAll("n1 (a:1)", "only up to 22", "Stop all nodes");
   }
 
   @Test
@@ -184,25 +158,5 @@ class PeerFormatTest {
             new ShardPlacementView("opera", "s1", 3, "s2", 4, 4),
             new ShardPlacementView("arena", "s2", 1, null, 0, 1));
     assertThat(ShardPlacementsMessage.toBytes(read)).isEqualTo(kept("placements"));
-  }
-
-  @Test
-  void shouldReadWhoAsksToBeTakenInWithoutSayingWhatItKnows() throws IOException {
-    PeerReader reader = new PeerReader(kept("admit"));
-
-    assertThat(List.of(reader.text(), reader.text(), reader.text(), reader.text()))
-        .containsExactly("s1", "c", "n4", "d:1");
-    assertThat(reader.bool()).isTrue();
-    assertThat(reader.hasMore()).isFalse();
-  }
-
-  @Test
-  void shouldReadTheHelloOfABuildThatCannotAddShards() {
-    ByteArrayOutputStream earlier = new ByteArrayOutputStream();
-    earlier.writeBytes(hello(new NodeBuildInfo("0.2.0", 22), 3).toBytes());
-    earlier.writeBytes(new PeerWriter().text("z1").number(250).toBytes());
-
-    assertThat(PeerStatus.decode(earlier.toByteArray()).profile())
-        .isEqualTo(new PeerStatus.Profile("z1", 250, 0, 0));
   }
 }

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.PeerStatus;
+import io.seatkeeper.replication.placement.CellDirectory;
 import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.placement.Topology;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -16,14 +16,14 @@ final class PlacementScheduleTest {
   private static final Topology BEFORE =
       new Topology(List.of(), List.of(new Topology.Log("main", true, List.of("a", "b"), "a")));
   private static final Topology AFTER = BEFORE.after(new PlacementStep.TransferLeader("main", "b"));
-  private static final PeerStatus.Profile PROFILE = new PeerStatus.Profile("", 0, 1, 0);
+  private static final PeerStatus.Profile PROFILE = new PeerStatus.Profile("", 0, 1, 0, "", CellDirectory.NONE);
   private static final PeerStatus WARM = node("1", 30_000, PROFILE);
 
   private final AtomicLong nanos = new AtomicLong();
   private final PlacementSchedule schedule = new PlacementSchedule(nanos::get);
 
   private static PeerStatus node(
-      String build, long openMillis, PeerStatus.@Nullable Profile profile) {
+      String build, long openMillis, PeerStatus.Profile profile) {
     return new PeerStatus(
         "n",
         "c",
@@ -85,6 +85,5 @@ final class PlacementScheduleTest {
   @Test
   void shouldRestDuringAnUpgrade() {
     assertThat(schedule.isDue(List.of(WARM, node("2", 30_000, PROFILE)), BEFORE)).isFalse();
-    assertThat(schedule.isDue(List.of(WARM, node("1", 30_000, null)), BEFORE)).isFalse();
   }
 }

@@ -9,7 +9,6 @@ import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.PlacementGroupView;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardException;
@@ -136,13 +135,6 @@ public final class PlacementGroupMover implements ClusterParticipant.Mover, Auto
             && shards.cells().own().incarnation() != to.status().incarnation())) {
       throw new PeerRefusedException(
           "The group is moving between cells, or this cell was restored and is not attached.");
-    }
-    Shard from = placed == null ? null : shards.named(placed.shard());
-    for (Shard shard : from == null ? List.of(to) : List.of(from, to)) {
-      if (!VersionedFeature.MOVING.isEnabledAt(shard.read(ShardView::behaviourVersion))) {
-        throw new PeerRefusedException(
-            "Shard " + shard.name() + " has an older feature version that cannot move groups.");
-      }
     }
     rejections.remove(group);
     try {

@@ -26,8 +26,7 @@ final class BodyCollector {
               + "(guest-imports|guest-lists|code-lists/[^/]+/(import|codes))");
 
   /**
-   * Imports below 10 MB (at most this many digits) are forwarded uncompressed: data nodes of
-   * earlier builds accept nothing else.
+   * Imports below 10 MB (at most this many digits) are forwarded uncompressed.
    */
   private static final int PLAIN_DIGITS = 7;
 

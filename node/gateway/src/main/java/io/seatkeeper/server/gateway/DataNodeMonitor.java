@@ -1,7 +1,6 @@
 package io.seatkeeper.server.gateway;
 
 import io.vertx.core.AsyncResult;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientRequest;
@@ -24,7 +23,6 @@ final class DataNodeMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(DataNodeMonitor.class);
   private static final long TIMEOUT_MILLIS = 1_000;
   private static final int SERVING = 200;
-  private static final int NOT_SERVING = 503;
 
   /** Failed checks between repeated log messages while a node is not ready. */
   private static final long REMINDER_CHECKS = 60;
@@ -94,21 +92,12 @@ final class DataNodeMonitor {
     }
     checking = true;
     String address = addresses.get(chosen);
-    // Older builds have only /health/ready, which is stricter.
-    fetchStatus("/health/serving")
-        .compose(
-            status ->
-                status == SERVING || status == NOT_SERVING
-                    ? Future.succeededFuture(status)
-                    : fetchStatus("/health/ready"))
-        .onComplete(response -> onHealthResponse(address, response));
-  }
-
-  private Future<Integer> fetchStatus(String path) {
-    return client
-        .request(node.requestOptions(HttpMethod.GET, path, tls).setTimeout(TIMEOUT_MILLIS))
+    client
+        .request(
+            node.requestOptions(HttpMethod.GET, "/health/serving", tls).setTimeout(TIMEOUT_MILLIS))
         .compose(HttpClientRequest::send)
-        .map(HttpClientResponse::statusCode);
+        .map(HttpClientResponse::statusCode)
+        .onComplete(response -> onHealthResponse(address, response));
   }
 
   private void onHealthResponse(String address, AsyncResult<Integer> response) {

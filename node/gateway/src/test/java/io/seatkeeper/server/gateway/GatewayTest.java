@@ -138,15 +138,6 @@ class GatewayTest extends GatewayCase {
     assertThat(status("/health/serving")).isEqualTo(503);
   }
 
-  @Test
-  void shouldAskOlderNodesWhetherTheyAreReady() {
-    each(node -> node.health(404, 503));
-    awaitReadyNodes(0);
-
-    each(node -> node.health(404, 200));
-    awaitReadyNodes(2);
-  }
-
   /** One of the two, whichever is asked first; the other one goes on. */
   private void oneDies(Handler<HttpServerRequest> other) {
     boolean[] died = {false};

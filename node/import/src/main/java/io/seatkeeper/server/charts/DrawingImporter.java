@@ -10,7 +10,6 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.seatkeeper.core.chart.Venue;
-import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Failure;
 import io.seatkeeper.server.charts.ImportResult.Success;
@@ -92,19 +91,14 @@ public final class DrawingImporter {
   }
 
   public static ImportResult read(byte[] bytes) {
-    return read(() -> new ByteArrayInputStream(bytes), SeatEngine.NEWEST_BEHAVIOUR);
+    return read(() -> new ByteArrayInputStream(bytes));
   }
 
-  /**
-   * Reads a drawing as a stream.
-   *
-   * @param behaviour the behaviour version that every shard has: what older ones cannot store is
-   *     left out
-   */
-  public static ImportResult read(Source source, int behaviour) {
+  /** Reads a drawing as a stream. */
+  public static ImportResult read(Source source) {
     ImportErrors errors = new ImportErrors();
     try {
-      VenueAssembler assembler = assembler(source, errors, behaviour);
+      VenueAssembler assembler = assembler(source, errors);
       Venue venue = assembler == null ? null : assembler.assemble();
       return assembler == null || venue == null || !errors.isEmpty()
           ? new Failure(errors.list(), null)
@@ -129,12 +123,10 @@ public final class DrawingImporter {
   }
 
   /** The assembler has the only reference to the drawing, and drops it after positioning. */
-  private static @Nullable VenueAssembler assembler(
-      Source source, ImportErrors errors, int behaviour) throws IOException {
+  private static @Nullable VenueAssembler assembler(Source source, ImportErrors errors)
+      throws IOException {
     Drawing drawing = readDrawing(source, errors);
-    return drawing == null
-        ? null
-        : new VenueAssembler(drawing, errors, new UnsupportedChartFeatureFilter(behaviour));
+    return drawing == null ? null : new VenueAssembler(drawing, errors);
   }
 
   /** A parser that is bounded in all that can be long. */

@@ -3,7 +3,6 @@ package io.seatkeeper.server.charts;
 import io.seatkeeper.core.chart.ObjectKind;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
-import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.cells.CellFills;
 import io.seatkeeper.server.cells.EncodingDetector;
 import io.seatkeeper.server.cells.ExampleCollector;
@@ -43,19 +42,17 @@ public final class SeatListImporter {
   }
 
   public static ImportResult read(DrawingImporter.Source source, SeatListImportOptions options) {
-    return read(source, options, SeatEngine.NEWEST_BEHAVIOUR, _ -> {});
+    return read(source, options, _ -> {});
   }
 
   /**
    * Reads a list.
    *
-   * @param behaviour the behaviour version that every shard has
    * @param onPlaces gets the number of places so far before they take memory, and may throw
    */
   public static ImportResult read(
       DrawingImporter.Source source,
       SeatListImportOptions options,
-      int behaviour,
       IntConsumer onPlaces) {
     ImportErrors errors = new ImportErrors();
     try {
@@ -64,7 +61,6 @@ public final class SeatListImporter {
               TableFile.readBytes(source.open()),
               options,
               errors,
-              new UnsupportedChartFeatureFilter(behaviour),
               onPlaces);
       Venue venue = drawn == null || !errors.isEmpty() ? null : drawn.assembler.assemble();
       if (venue != null) {
@@ -105,7 +101,6 @@ public final class SeatListImporter {
       byte[] bytes,
       SeatListImportOptions options,
       ImportErrors errors,
-      UnsupportedChartFeatureFilter filter,
       IntConsumer onPlaces)
       throws IOException {
     String other = WrongFileDetector.describeIfNotTable(bytes);
@@ -135,8 +130,7 @@ public final class SeatListImporter {
       return new ParsedList(
           new VenueAssembler(
               SpreadsheetSeatPlanReader.read(all, fills, hidden, options, categories, errors),
-              errors,
-              filter),
+              errors),
           SpreadsheetSeatPlanReader.sample(all),
           categories.prices(),
           List.of());
@@ -154,7 +148,7 @@ public final class SeatListImporter {
         new SeatListReader(lines, checked, categories, errors, onPlaces)
             .read(options, checked.sample());
     return new ParsedList(
-        new VenueAssembler(drawing, errors, filter),
+        new VenueAssembler(drawing, errors),
         checked.sample(),
         categories.prices(),
         checked.toRemember());

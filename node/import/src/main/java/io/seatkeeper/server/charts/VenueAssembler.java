@@ -45,15 +45,13 @@ final class VenueAssembler {
 
   private Drawing drawing;
   private final ImportErrors errors;
-  private final UnsupportedChartFeatureFilter filter;
   private final Map<String, Integer> categories = new HashMap<>();
   private final Map<String, DrawnZone> zones = new HashMap<>();
   private final Map<String, Section> sections = new LinkedHashMap<>();
 
-  VenueAssembler(Drawing drawing, ImportErrors errors, UnsupportedChartFeatureFilter filter) {
+  VenueAssembler(Drawing drawing, ImportErrors errors) {
     this.drawing = drawing;
     this.errors = errors;
-    this.filter = filter;
   }
 
   /** Objects that stand in one part, in runs of neighbours or alone. */
@@ -82,7 +80,6 @@ final class VenueAssembler {
     // The seats as they were drawn take as much memory as those of the venue.
     drawing = drawing.withoutParts();
     Venue venue = build(floors);
-    filter.reportOmissions(errors);
     if (venue.totalCapacity() > Limits.CHART_CAPACITY) {
       reportLimitExceeded(Limits.CHART_CAPACITY + " people");
       return null;
@@ -222,7 +219,7 @@ final class VenueAssembler {
             part.section(),
             part.zone(),
             part.entrance(),
-            filter.filterDisplayedLabel(part.section(), part.displayed()));
+            displayedLabel(part.section(), part.displayed()));
     Section known = sections.putIfAbsent(part.section(), section);
     boolean differs =
         known != null
@@ -327,7 +324,7 @@ final class VenueAssembler {
   private VenueObject venueObject(PositionedDrawingObject object, Placement spot) {
     double across = object.x() - spot.focalPoint().x() * 10;
     double down = object.y() - spot.focalPoint().y() * 10;
-    boolean companion = filter.companion(object.companion());
+    boolean companion = object.companion();
     boolean accessible =
         object.accessible()
             || (!companion && drawing.categories().get(object.category()).accessible());
@@ -341,9 +338,14 @@ final class VenueAssembler {
         (int) Math.round(Math.hypot(across, down)),
         accessible,
         object.capacity(),
-        filter.filterDisplayedLabel(object.label(), object.displayed()),
+        displayedLabel(object.label(), object.displayed()),
         companion,
-        filter.restrictedView(object.restrictedView()));
+        object.restrictedView());
+  }
+
+  /** Returns the label shown to buyers; empty to show the label itself. */
+  private static String displayedLabel(String label, String displayed) {
+    return displayed.equals(label) ? "" : displayed;
   }
 
   private Position focalPoint(PlacedPart part, Floor floor, Extent extent) {
@@ -376,9 +378,7 @@ final class VenueAssembler {
     List<Outline.Point> corners = List.of();
     if (drawn.size() > 2 && !extent.matchesCorners(drawn)) {
       corners =
-          filter.corners(
-              DrawingObjectPositioner.corners(
-                  new Position(0, down / 10.0), scenery.shape().corners()));
+          DrawingObjectPositioner.corners(new Position(0, down / 10.0), scenery.shape().corners());
     }
     String text = scenery.text();
     return new Decoration(

@@ -84,7 +84,7 @@ class HostileDrawingTest {
 
   @Test
   void shouldReadNoMoreThanItsLimit() {
-    ImportResult result = DrawingImporter.read(HostileDrawingTest::endlessBlanks, 8);
+    ImportResult result = DrawingImporter.read(HostileDrawingTest::endlessBlanks);
 
     assertThat(((Failure) result).faults())
         .singleElement()

@@ -9,7 +9,6 @@ import static io.seatkeeper.server.charts.Drawings.seatsio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.server.charts.ImportResult.Failure;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -116,8 +115,7 @@ class LargeDrawingTest {
             () -> {
               opened.add(new Endless(json(head), json(row)));
               return opened.getLast();
-            },
-            SeatEngine.NEWEST_BEHAVIOUR);
+            });
 
     assertThat(((Failure) result).faults())
         .singleElement()

@@ -2,7 +2,6 @@ package io.seatkeeper.server.charts;
 
 import static io.seatkeeper.server.charts.Drawings.assertFaults;
 import static io.seatkeeper.server.charts.Drawings.fault;
-import static io.seatkeeper.server.charts.Drawings.json;
 import static io.seatkeeper.server.charts.Drawings.labels;
 import static io.seatkeeper.server.charts.Drawings.venue;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,8 +12,6 @@ import io.seatkeeper.core.chart.Outline;
 import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
-import io.seatkeeper.server.charts.ImportResult.Success;
-import java.io.ByteArrayInputStream;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -116,21 +113,6 @@ class SeatkeeperDrawingTest {
 
     assertThat(venue.object(0).restrictedView()).isTrue();
     assertThat(venue.object(1).restrictedView()).isFalse();
-  }
-
-  @Test
-  void shouldLeaveOutWhatAClusterCannotStoreYet() {
-    String row = row("", seat("1", 0, ",'restrictedView':true"));
-    String stage = "{'type':'shape','x':0,'y':0,'outline':[[0,0],[50,0],[20,30]]}";
-    byte[] drawing = json(drawing(block("", row), stage));
-
-    Success imported = (Success) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 7);
-
-    assertThat(imported.venue().hasRestrictedViewsOrPolygons()).isFalse();
-    assertThat(imported.notes())
-        .satisfiesExactly(
-            note -> assertThat(note).startsWith("Restricted views are not shown to buyers"),
-            note -> assertThat(note).startsWith("Shapes became rectangles"));
   }
 
   @Test

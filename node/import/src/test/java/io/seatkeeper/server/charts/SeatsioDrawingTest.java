@@ -2,7 +2,6 @@ package io.seatkeeper.server.charts;
 
 import static io.seatkeeper.server.charts.Drawings.CATEGORIES;
 import static io.seatkeeper.server.charts.Drawings.imported;
-import static io.seatkeeper.server.charts.Drawings.json;
 import static io.seatkeeper.server.charts.Drawings.labels;
 import static io.seatkeeper.server.charts.Drawings.row;
 import static io.seatkeeper.server.charts.Drawings.seat;
@@ -19,8 +18,6 @@ import io.seatkeeper.core.chart.Section;
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.chart.VenueObject;
 import io.seatkeeper.core.chart.Zone;
-import io.seatkeeper.server.charts.ImportResult.Success;
-import java.io.ByteArrayInputStream;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -267,20 +264,6 @@ class SeatsioDrawingTest {
         .toList();
   }
 
-  @Test
-  void shouldSayThatDisplayedLabelsWereLeftOut() {
-    String named = "{'label':'A','displayLabel':'Front','seats':[" + seat("1", 0, 0) + "]}";
-    byte[] drawing = json(seatsio("'rows':[" + named + "]"));
-
-    Success imported = (Success) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 4);
-
-    assertThat(displayedLabels(imported.venue())).containsExactly("");
-    assertThat(imported.notes())
-        .singleElement()
-        .asString()
-        .startsWith("Displayed labels were left out");
-  }
-
   /** A wheelchair place and the seat beside it, in a category for wheelchairs. */
   private static final String PLATFORM =
       "'rows':[{'label':'A','seats':["
@@ -294,19 +277,6 @@ class SeatsioDrawingTest {
     assertThat(List.of(venue.object(0), venue.object(1)))
         .extracting(VenueObject::accessible, VenueObject::companion)
         .containsExactly(tuple(true, false), tuple(false, true));
-  }
-
-  @Test
-  void shouldSayThatCompanionsSeatsBecameOrdinaryOnes() {
-    byte[] drawing = json(seatsio(PLATFORM));
-
-    Success imported = (Success) DrawingImporter.read(() -> new ByteArrayInputStream(drawing), 4);
-
-    assertThat(imported.venue().hasCompanions()).isFalse();
-    assertThat(imported.notes())
-        .singleElement()
-        .asString()
-        .startsWith("Companion seats became ordinary seats");
   }
 
   @Test

@@ -125,7 +125,7 @@ public final class CellCall<Q extends Record, R extends Record> {
     }
     return new Response<>(
         decode(responseType, response.bytes()),
-        response.hasMore() ? response.number() : Long.MAX_VALUE);
+        response.number());
   }
 
   byte[] handle(byte[] request) throws InterruptedException {

@@ -1,6 +1,5 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.QuorumStatus;
 import io.seatkeeper.replication.QuorumStatus.Member;
 import io.seatkeeper.replication.cluster.PeerStatus;
@@ -36,7 +35,7 @@ final class ClusterStatusTableFormatter {
               node.address(),
               formatVotes(node.node(), votes),
               formatClockOffset(first, node),
-              node.build().equals(NodeBuildInfo.UNKNOWN) ? "-" : node.build().version(),
+              node.build().version(),
               node.node(),
               node.draining() ? " draining" : ""));
     }

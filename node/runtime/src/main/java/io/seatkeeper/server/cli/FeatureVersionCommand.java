@@ -1,11 +1,11 @@
 package io.seatkeeper.server.cli;
 
-import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.replication.NodeBuildInfo;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.storage.DataDirectory;
 import io.seatkeeper.server.upgrade.CellVersions;
+import io.seatkeeper.server.upgrade.ShardVersions;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -45,11 +45,11 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
   public Integer call() {
     int version = to == null ? NodeBuildInfo.current().behaviour() : to;
     NumberBounds.check(
-        "--to", version, SeatEngine.OLDEST_BEHAVIOUR, NodeBuildInfo.current().behaviour());
+        "--to", version, NodeBuildInfo.MINIMUM_VERSION, NodeBuildInfo.current().behaviour());
     return runOnCluster(
         setup -> {
           if (switches) {
-            switchAll(setup, version, System.out::println);
+            ShardVersions.switchAll(setup, version, System.out::println);
           } else {
             List<PeerStatus> nodes = setup.hellos();
             printVersions(nodes);
@@ -61,44 +61,16 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
 
   /** The last part of an upgrade: switches to the newest version that all nodes support. */
   public static void switchToCommonVersion(ClusterSetup setup, Consumer<String> progress) {
-    switchAll(setup, maxCommonVersion(setup.hellos()), progress);
-  }
-
-  /** Switches every shard that is at an older version. */
-  static void switchAll(ClusterSetup setup, int version, Consumer<String> progress) {
-    List<PeerStatus> nodes = setup.hellos();
-    CellVersions cells = CellVersions.fetch(setup, nodes);
-    for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      String shard = log.group();
-      int before = shardVersion(nodes, shard);
-      if (before >= version) {
-        progress.accept(shard + " is at behaviour version " + before + " already.");
-      } else {
-        cells.requireSupportFor(version);
-        setup.switchBehaviour(shard, version);
-        progress.accept(shard + " is at behaviour version " + version + " now. This is permanent.");
-      }
-    }
-    cells.describe(nodes.getFirst().build(), version).forEach(progress);
+    ShardVersions.switchAll(setup, maxCommonVersion(setup.hellos()), progress);
   }
 
   static void printOtherCells(ClusterSetup setup, List<PeerStatus> nodes) {
     CellVersions.fetch(setup, nodes)
-        .describe(nodes.getFirst().build(), shardVersion(nodes, DataDirectory.MAIN))
+        .describe(nodes.getFirst().build(), ShardVersions.of(nodes, DataDirectory.MAIN))
         .forEach(System.out::println);
   }
 
-  /** The highest version that any node reports for a shard; 0 if none does. */
-  static int shardVersion(List<PeerStatus> nodes, String shard) {
-    return nodes.stream()
-        .flatMap(node -> node.groups().stream())
-        .filter(log -> log.group().equals(shard))
-        .mapToInt(PeerStatus.Log::behaviour)
-        .max()
-        .orElse(0);
-  }
-
-  /** The latest version that all nodes support; 0 if any node does not report one. */
+  /** The latest version that all nodes support. */
   static int maxCommonVersion(List<PeerStatus> nodes) {
     return nodes.stream().mapToInt(node -> node.build().behaviour()).min().orElse(0);
   }
@@ -107,7 +79,7 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
     System.out.println("SHARD        BEHAVIOUR");
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
       System.out.printf(
-          Locale.ROOT, "%-12s %s%n", log.group(), formatVersion(shardVersion(nodes, log.group())));
+          Locale.ROOT, "%-12s %s%n", log.group(), ShardVersions.of(nodes, log.group()));
     }
     System.out.println("NODE         BUILD            KNOWS UP TO");
     for (PeerStatus node : nodes) {
@@ -115,12 +87,8 @@ public final class FeatureVersionCommand extends AdminCommand.Subcommand {
           Locale.ROOT,
           "%-12s %-16s %s%n",
           node.name(),
-          node.build().version().isEmpty() ? "-" : node.build().version(),
-          formatVersion(node.build().behaviour()));
+          node.build().version(),
+          node.build().behaviour());
     }
-  }
-
-  private static String formatVersion(int version) {
-    return version == 0 ? "does not say: its build is too old" : Integer.toString(version);
   }
 }

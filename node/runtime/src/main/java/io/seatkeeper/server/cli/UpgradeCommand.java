@@ -8,6 +8,7 @@ import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
 import io.seatkeeper.server.upgrade.CellVersions;
 import io.seatkeeper.server.upgrade.RollingUpgrade;
+import io.seatkeeper.server.upgrade.ShardVersions;
 import io.seatkeeper.server.upgrade.UpgradeReport;
 import java.io.IOException;
 import java.net.URI;
@@ -252,7 +253,7 @@ final class UpgradeCommand implements Callable<Integer> {
     OptionalInt knows = target.maxFeatureVersion();
     knows.ifPresent(cells::requireAtMost);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int needed = FeatureVersionCommand.shardVersion(nodes, log.group());
+      int needed = ShardVersions.of(nodes, log.group());
       if (knows.isPresent() && knows.getAsInt() < needed) {
         throw new CommandException(
             ExitCode.USAGE,
@@ -294,7 +295,7 @@ final class UpgradeCommand implements Callable<Integer> {
   private static void adviseToSwitch(List<PeerStatus> nodes) {
     int known = FeatureVersionCommand.maxCommonVersion(nodes);
     for (PeerStatus.Log log : nodes.getFirst().groups()) {
-      int behaviour = FeatureVersionCommand.shardVersion(nodes, log.group());
+      int behaviour = ShardVersions.of(nodes, log.group());
       if (behaviour < known) {
         System.out.println(
             log.group()

@@ -4,8 +4,6 @@ import io.seatkeeper.core.command.Command.ConfigureShard;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Outcome;
 import io.seatkeeper.core.outcome.Outcome.Refused;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardReplicationStatus;
 import io.seatkeeper.replication.node.Node;
@@ -60,9 +58,8 @@ final class IdempotencySizingTask implements AutoCloseable {
         continue;
       }
       try {
-        if (resizeCache(shard)) {
-          settled.put(shard.name(), leadership);
-        }
+        resizeCache(shard);
+        settled.put(shard.name(), leadership);
       } catch (ExecutionException e) {
         LOG.info(
             "Could not configure the idempotency cache of {}; will retry: {}",
@@ -74,18 +71,13 @@ final class IdempotencySizingTask implements AutoCloseable {
     }
   }
 
-  /** Returns whether the size is final: a cache only grows after the shard's behaviour switch. */
-  private boolean resizeCache(Shard shard) throws InterruptedException, ExecutionException {
-    Bounds bounds = shard.read(Bounds::of);
-    boolean mayBeLarge =
-        VersionedFeature.CACHE_EVICTION.isEnabledAt(bounds.behaviour())
-            || retries.outcomes() != RetryMemory.AS_THE_HEAP_ALLOWS;
-    int outcomes =
-        mayBeLarge
-            ? retries.capacityPerShard(node.shards().size(), Runtime.getRuntime().maxMemory())
-            : RetryMemory.MIN_BY_HEAP;
-    if (bounds.outcomes() == outcomes && bounds.windowMillis() == retries.windowMillis()) {
-      return mayBeLarge;
+  private void resizeCache(Shard shard) throws InterruptedException, ExecutionException {
+    int outcomes = retries.capacityPerShard(node.shards().size(), Runtime.getRuntime().maxMemory());
+    if (shard.read(
+        view ->
+            view.requestCapacity() == outcomes
+                && view.requestWindowMillis() == retries.windowMillis())) {
+      return;
     }
     Outcome outcome =
         shard
@@ -96,14 +88,6 @@ final class IdempotencySizingTask implements AutoCloseable {
       LOG.warn("{} rejected its idempotency cache settings: {}", shard.name(), outcome);
     } else {
       LOG.info("The idempotency cache of {} holds up to {} outcomes", shard.name(), outcomes);
-    }
-    return mayBeLarge;
-  }
-
-  private record Bounds(int behaviour, int outcomes, long windowMillis) {
-    static Bounds of(ShardView view) {
-      return new Bounds(
-          view.behaviourVersion(), view.requestCapacity(), view.requestWindowMillis());
     }
   }
 

@@ -17,14 +17,15 @@ import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.server.api.admin.setup.NewWorkspace;
 import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.keys.Keyring;
+import io.seatkeeper.server.upgrade.MinimumVersionGate;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the initial entries into the logs that a starting node leads: the first workspace, and the
- * shards' event numbering. Every entry is safe to repeat.
+ * Writes the initial entries into the logs that a starting node leads: the feature version, the
+ * shards' event numbering and the first workspace. Every entry is safe to repeat.
  */
 final class LogBootstrap {
   private LogBootstrap() {}
@@ -42,7 +43,7 @@ final class LogBootstrap {
     List<Shard> shards = node.shards();
     // An added cell gets its workspaces and event numbers from the primary cell.
     boolean primary = node.router().cells().isPrimary();
-    // With other cells, the operator switches: their builds may be older.
+    // With other cells, only the operator goes beyond the minimum: their builds may be older.
     boolean alone =
         node.router().cells().others().isEmpty()
             && node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true);
@@ -58,6 +59,11 @@ final class LogBootstrap {
         }
       }
     }
+    try {
+      MinimumVersionGate.await(node, config.node());
+    } catch (InterruptedException e) {
+      throw interrupted(e);
+    }
     WorkspaceKeys fresh = primary ? ensureFirstWorkspace(config, node.shard(), keysFile) : null;
     if (fresh != null && node.shard().status().leader()) {
       try {
@@ -67,11 +73,15 @@ final class LogBootstrap {
             config.node().time().millis(),
             each -> submitOrThrow(node.shard(), each));
       } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new NodeStartException("The start was interrupted.", e);
+        throw interrupted(e);
       }
     }
     return fresh;
+  }
+
+  private static NodeStartException interrupted(InterruptedException cause) {
+    Thread.currentThread().interrupt();
+    return new NodeStartException("The start was interrupted.", cause);
   }
 
   /** Returns false if a switch would leave no way back to the previous build. */
@@ -85,8 +95,7 @@ final class LogBootstrap {
     try {
       return new UpgradeBackup(config.node().dataDirectory(), config.node().time()).tryWrite(node);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new NodeStartException("The start was interrupted.", e);
+      throw interrupted(e);
     }
   }
 

@@ -21,7 +21,7 @@ public record RetryMemory(int outcomes, long windowMillis) {
   public static final RetryMemory DEFAULT =
       new RetryMemory(AS_THE_HEAP_ALLOWS, 24L * 60 * 60 * 1000);
 
-  /** The minimum size when it is derived from the heap, which equals the size in older builds. */
+  /** The minimum size when it is derived from the heap. */
   static final int MIN_BY_HEAP = 2_000_000;
 
   private static final int MAX_BY_HEAP = 8_000_000;

@@ -249,8 +249,7 @@ public final class SeatkeeperServer implements AutoCloseable {
           new SeatkeeperServer(
               config, node, tracing, steps, movesEveryMillis, setups, payments, its, deliverKeys);
       // A node with peers may have to wait for them, and says so in its readiness.
-      if (node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true)
-          && node.personalData().isExpected()) {
+      if (node.cluster().map(cluster -> cluster.memberCount() == 1).orElse(true)) {
         node.personalData().awaitOpen(PERSONAL_DATA_TIMEOUT);
       }
       return server;

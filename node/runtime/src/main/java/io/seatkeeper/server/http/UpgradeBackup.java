@@ -1,5 +1,7 @@
 package io.seatkeeper.server.http;
 
+import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.replication.NodeStartException;
 import io.seatkeeper.replication.backupfile.FullBackupWriter;
 import io.seatkeeper.replication.cluster.BackupManifest;
 import io.seatkeeper.replication.cluster.ClusterBackup;
@@ -16,6 +18,7 @@ import io.seatkeeper.replication.time.Scheduler;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.keys.SealingKeys;
 import io.seatkeeper.server.scheduling.PeriodicTask;
+import io.seatkeeper.server.upgrade.MinimumVersionGate;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,13 +45,24 @@ record UpgradeBackup(Path dataDirectory, TimeSource time) {
   private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
   private static final Duration PERSONAL_DATA_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Returns false if there is no backup, so that the node must keep its feature version. */
+  /**
+   * Returns false if there is no backup, so that the node must keep its feature version.
+   *
+   * @throws NodeStartException if it cannot serve at that version
+   */
   boolean tryWrite(Node node) throws IOException, InterruptedException {
     DurableFiles.deleteTree(folder());
     try {
       write(node);
     } catch (IOException | UncheckedIOException | PeerRefusedException | StorageException e) {
       DurableFiles.deleteTree(folder());
+      if (!MinimumVersionGate.isReached(node)) {
+        throw new NodeStartException(
+            "The node must switch to feature version %d or later, but could not back itself up first: %s."
+                    .formatted(NodeBuildInfo.MINIMUM_VERSION, e.getMessage())
+                + " Nothing was switched. Correct that, and start it again.",
+            e);
+      }
       LOG.warn(
           "The node keeps its feature version until its next start, because it could not back"
               + " itself up first: {}",

@@ -64,7 +64,7 @@ public final class PeerFuzz {
             1_700_000_000_000L,
             List.of(new PeerStatus.Clock("n2", 3, 1)),
             List.of(log),
-            new NodeBuildInfo("1.0", 3));
+            new NodeBuildInfo("1.0", NodeBuildInfo.MINIMUM_VERSION));
     Reply reply =
         new Reply(9, 10, new Outcome.WorkspaceCreated("w"), false, new CausalToken(1, "s1", 1, 9));
     List<LeaderForwarder.Response> answers =

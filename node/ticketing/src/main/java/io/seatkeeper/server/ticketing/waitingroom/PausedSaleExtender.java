@@ -7,7 +7,6 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
 import io.seatkeeper.core.state.WaitingRoomView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitingroom.AdmittedVisitor;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +27,6 @@ final class PausedSaleExtender {
   /** The extension that admitted visitors are due now; null for none. */
   @Nullable AddTime dueExtension(ShardView view, EventView event, long logMillis) {
     if (event.sale().state() != SaleState.PAUSED
-        || !VersionedFeature.FAIR_WAITING.isEnabledAt(view.behaviourVersion())
         || view.group(event.group()).state() != GroupState.ACTIVE
         || !isAnybodyInside(view, Objects.requireNonNull(event.room()))) {
       givenUntilLogMillis.remove(event.event());

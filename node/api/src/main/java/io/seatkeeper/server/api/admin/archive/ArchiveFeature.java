@@ -1,8 +1,6 @@
 package io.seatkeeper.server.api.admin.archive;
 
 import io.seatkeeper.core.command.ArchiveCommand.Drop;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
@@ -58,8 +56,7 @@ public final class ArchiveFeature extends ApiFeature {
 
   /** A failure ends the shard's round: a full disk or a lost majority would fail the rest too. */
   private static void archive(Shard shard, Supplier<List<Drop>> due) throws InterruptedException {
-    if (shard.isLedHere()
-        && VersionedFeature.ARCHIVE.isEnabledAt(shard.read(ShardView::behaviourVersion))) {
+    if (shard.isLedHere()) {
       PeriodicTask.runLoggingFailure(
           "archive",
           () -> {

@@ -60,7 +60,7 @@ public record Readiness(boolean serving, String reason) {
 
   private static Readiness ofPersonalData(Node node) {
     PersonalDataLog log = node.personalData();
-    return log.isOpen() || !log.isExpected()
+    return log.isOpen()
         ? READY
         : withoutPersonalData(
             log.hasOpened(), log.hasCaughtUp(), hasRemoteLeader(node, NodeIdentity.PEOPLE));

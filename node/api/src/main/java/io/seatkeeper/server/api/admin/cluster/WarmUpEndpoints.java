@@ -69,7 +69,7 @@ public final class WarmUpEndpoints {
   @ResponseSchema
   public record NodeWarmUp(
       @ApiDoc("The node's name.") String node,
-      @ApiDoc("Its state; unknown if it runs an older release or did not respond.") String state) {}
+      @ApiDoc("Its state; unknown if it did not respond.") String state) {}
 
   @Json
   record CellRequest(boolean start) {}

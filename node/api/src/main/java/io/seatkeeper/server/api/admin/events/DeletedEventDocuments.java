@@ -3,13 +3,10 @@ package io.seatkeeper.server.api.admin.events;
 import io.seatkeeper.core.command.Command.PaperCommand;
 import io.seatkeeper.core.command.Command.RemovePaper;
 import io.seatkeeper.core.command.Command.RenamePaper;
-import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.time.ScheduledTask;
@@ -134,14 +131,7 @@ public final class DeletedEventDocuments {
   }
 
   private void move(StoredDocument document, String name) throws InterruptedException {
-    String workspace = document.workspace();
-    if (VersionedFeature.DOCUMENT_RESERVE.isEnabledAt(
-        catalogue.read(ShardView::behaviourVersion))) {
-      submit(new RenamePaper(workspace, document.name(), PaperCommand.ANY_REVISION, name));
-    } else {
-      submit(new StorePaper(workspace, name, PaperCommand.ANY_REVISION, document.bytes()));
-      remove(document);
-    }
+    submit(new RenamePaper(document.workspace(), document.name(), PaperCommand.ANY_REVISION, name));
   }
 
   private void remove(StoredDocument document) throws InterruptedException {

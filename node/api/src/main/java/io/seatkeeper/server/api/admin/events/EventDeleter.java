@@ -6,10 +6,10 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.SaleState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
+import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsStore;
 import io.seatkeeper.server.api.inventory.shows.EventSchedule;
@@ -40,7 +40,9 @@ public final class EventDeleter {
     Instant end = endOf(event);
     if (over
         && isAhead(end)
-        && event.shard().read(view -> CommandVersionGuard.hasPaidOrders(view, event.number()))) {
+        && event
+            .shard()
+            .read(view -> view.orders(event.number()).stream().anyMatch(OrderView::isPaid))) {
       throw Problem.of(
               ProblemCode.SHOW_TO_COME,
               "Event %s has paid orders and does not end until %s. If it will not"

@@ -213,8 +213,7 @@ public final class IdempotencyCache {
     RequestFingerprint keys = exchange.keys().fingerprint();
     long incarnation = catalogue.status().incarnation();
     List<Slot> slots = new ArrayList<>(List.of(slotOf(keys, caller, shard, "", incarnation)));
-    if (PlacementGroupNameCheck.checkGroup(group) == null
-        && VersionedFeature.CELL_MOVES.isEnabledAt(catalogue.read(ShardView::behaviourVersion))) {
+    if (PlacementGroupNameCheck.checkGroup(group) == null) {
       // Named after its group, a response moves with it to another cell.
       slots.addFirst(slotOf(keys, caller, shard, group + ".", incarnation));
       CellMove move = moves.find(group);
@@ -226,12 +225,10 @@ public final class IdempotencyCache {
     for (Slot slot : slots) {
       first = first == null ? read(slot) : first;
     }
-    boolean writable =
-        current && VersionedFeature.DOCUMENTS.isEnabledAt(shard.read(ShardView::behaviourVersion));
     if (first != null && route.replay() == Replay.CACHED) {
       first = personalFields.refill(route, first, exchange);
     }
-    return new Lookup(first, writable ? slots.getFirst() : null);
+    return new Lookup(first, current ? slots.getFirst() : null);
   }
 
   /** A role sees only its own responses, and a restored cluster none of the lost history. */

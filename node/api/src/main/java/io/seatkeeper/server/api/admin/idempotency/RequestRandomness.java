@@ -6,9 +6,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.auth.Hmac;
@@ -49,9 +47,6 @@ public record RequestRandomness(Shard catalogue, CommandDispatcher dispatcher, K
 
   private byte[] findOrCreateSeed(String workspace, String name) throws InterruptedException {
     byte[] created = SealingKeys.randomBytes(SEED_BYTES);
-    if (!VersionedFeature.DOCUMENTS.isEnabledAt(catalogue.read(ShardView::behaviourVersion))) {
-      return created;
-    }
     try {
       Bytes sealed = Bytes.copyOf(keyring.seal(created));
       dispatcher.submit(catalogue, Request.unkeyed(new StorePaper(workspace, name, 0, sealed)));

@@ -17,8 +17,6 @@ import io.seatkeeper.core.command.TokenLease;
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
@@ -197,13 +195,8 @@ final class GuestBooker {
                 ExternallyPaidOrders.CODE,
                 true,
                 new ShopNote(party.reference(), "", ""));
-    // An interruption between two commands leaves a hold that blocks the resumed import.
-    if (VersionedFeature.PURCHASES.isEnabledAt(
-        metadata.shard().read(ShardView::behaviourVersion))) {
-      return trySubmit(metadata, at -> new StartPurchase(hold.apply(at), open.apply(at), ""));
-    }
-    Refused refused = trySubmit(metadata, hold);
-    return refused != null ? refused : trySubmit(metadata, open);
+    // An interruption between two commands would leave a hold that blocks the resumed import.
+    return trySubmit(metadata, at -> new StartPurchase(hold.apply(at), open.apply(at), ""));
   }
 
   private @Nullable Refused trySubmit(

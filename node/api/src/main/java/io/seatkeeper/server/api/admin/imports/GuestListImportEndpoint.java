@@ -9,7 +9,6 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.imports.GuestBooker.PartyOrder;
@@ -24,7 +23,6 @@ import io.seatkeeper.server.api.inventory.charts.ImportAnswerStore;
 import io.seatkeeper.server.api.inventory.charts.ImportLimiter;
 import io.seatkeeper.server.api.inventory.charts.ImportLimiter.Permit;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.export.SeatListQuery;
@@ -271,9 +269,6 @@ final class GuestListImportEndpoint {
       Permit permit,
       ListImportReport report) {
     boolean keepsBarcodes = SeatListQuery.parseFlag(exchange, BARCODES, false);
-    if (keepsBarcodes) {
-      CommandVersionGuard.requireFeature(catalogue, VersionedFeature.IMPORTED_BARCODES);
-    }
     List<OrderView> earlier = ImportedOrders.listOrders(event);
     GuestImportMemory memory = new GuestImportMemory(permit, earlier.size());
     UploadedSpreadsheetRows list =

@@ -5,7 +5,6 @@ import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.ClusterConfig;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.cell.CellOperations;
@@ -151,9 +150,7 @@ public final class CellBalancer implements CellOperations.Moves {
   }
 
   private boolean isStable() {
-    return calm.getAsBoolean()
-        && GroupBalancer.isStable(node)
-        && VersionedFeature.CELL_MOVES.isEnabledAt(node.shard().read(ShardView::behaviourVersion));
+    return calm.getAsBoolean() && GroupBalancer.isStable(node);
   }
 
   private int voters() {

@@ -3,7 +3,6 @@ package io.seatkeeper.server.api.admin.moves;
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.state.ShardPlacementView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.replication.peer.PeerRefusedException;
 import io.seatkeeper.replication.placement.Cell;
@@ -151,7 +150,6 @@ public final class CellMover {
   void move(String group, Cell to, boolean pinned) throws InterruptedException {
     driving.lockInterruptibly();
     try {
-      log.requireVersion(VersionedFeature.CELL_MOVES.sinceVersion());
       log.requireSpace();
       gossip.requirePrimary();
       settle(group);

@@ -6,7 +6,6 @@ import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.outcome.Outcome.Refused;
 import io.seatkeeper.core.state.ShardPlacementView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.cell.CellAttachment;
 import io.seatkeeper.replication.placement.Cell;
@@ -70,10 +69,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
             "tell-homes",
             Homes.class,
             Homes.class,
-            homes -> {
-              log.requireVersion(VersionedFeature.CELL_MOVES.sinceVersion());
-              return learn(homes);
-            });
+            this::learn);
     this.ask = cells.define(ASK, Empty.class, Homes.class, _ -> homes(home -> home.epoch > 1));
     this.askExpected =
         cells.define(
@@ -158,9 +154,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
                     .toList(),
                 new Empty())
             .entrySet()) {
-      if (VersionedFeature.CELL_MOVES.isEnabledAt(log.version())) {
-        var _ = learn(new Homes(response.getValue().all.stream().filter(wanted).toList()));
-      }
+      var _ = learn(new Homes(response.getValue().all.stream().filter(wanted).toList()));
       asked.add(response.getKey().cluster());
     }
   }

@@ -4,7 +4,6 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command;
 import io.seatkeeper.core.snapshot.PlacementGroupExport;
 import io.seatkeeper.core.state.ShardPlacementView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.placement.Cell;
 import io.seatkeeper.replication.time.TimeSource;
@@ -130,11 +129,7 @@ record MoveSource(
 
   private MovingGroup readGroup(Shard shard, String group) {
     log.catchUp();
-    MovingGroup moving = log.readGroup(shard, group);
-    if (!moving.purged().isEmpty()) {
-      log.requireVersion(VersionedFeature.PURGED_EVENT_MOVES.sinceVersion());
-    }
-    return moving;
+    return log.readGroup(shard, group);
   }
 
   private void commit(CellMove frozen, Cell to) throws InterruptedException {

@@ -2,13 +2,10 @@ package io.seatkeeper.server.api.admin.seatsio;
 
 import io.avaje.jsonb.Json;
 import io.seatkeeper.core.command.Command.EndToken;
-import io.seatkeeper.core.command.Command.ExtendToken;
 import io.seatkeeper.core.command.Command.SetTokenDeadline;
 import io.seatkeeper.core.command.GroupState;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.replication.placement.Cell;
@@ -120,9 +117,6 @@ final class SeatsioHoldTokens {
     HoldTokenSigner signer = exchange.credential().tokens();
     HoldToken token = signer.issue(random, tokenLeaseConverter.nowMillis(), millis, "");
     Shard home = homeShard(token);
-    if (!supportsTokenDeadlines(home)) {
-      return tokenResponse(exchange, token.text(), millis);
-    }
     long end = wallMillis() + millis;
     setDeadline(home, token, millis);
     // The text has no deadline, so other cells must be told.
@@ -150,10 +144,6 @@ final class SeatsioHoldTokens {
                                     .anyMatch(event -> event.group().equals(group))))
             .findFirst()
             .orElse(all.getFirst());
-  }
-
-  private static boolean supportsTokenDeadlines(Shard shard) {
-    return VersionedFeature.TOKEN_DEADLINES.isEnabledAt(shard.read(ShardView::behaviourVersion));
   }
 
   private void setDeadline(Shard shard, HoldToken token, long millis) throws InterruptedException {
@@ -249,17 +239,6 @@ final class SeatsioHoldTokens {
     // Rejects an expired token.
     var _ = remainingMillis(token, states);
     long wanted = parseLifetimeMillis(request, 0);
-    long number = token.lease().token();
-    if (wanted > 0 && states.isEmpty() && !supportsTokenDeadlines(homeShard(token))) {
-      // Before behaviour version 21, the deadline of a token that has held nothing is in its text.
-
-      HoldToken other =
-          exchange
-              .credential()
-              .tokens()
-              .reissue(number, tokenLeaseConverter.nowMillis(), wanted, token.lease().buyer());
-      return tokenResponse(exchange, other.text(), wanted);
-    }
     long end = wallMillis() + wanted;
     var _ =
         changeExpiry.onAll(
@@ -300,14 +279,7 @@ final class SeatsioHoldTokens {
       setDeadline(homeShard(token), token, millis);
     }
     for (HoldTokenState state : states) {
-      Shard shard = state.shard();
-      if (millis > state.remainingMillis() && !supportsTokenDeadlines(shard)) {
-        dispatcher.submit(
-            shard,
-            Request.unkeyed(new ExtendToken(token.lease().token(), shard.logMillis() + millis)));
-      } else {
-        setDeadline(shard, token, millis);
-      }
+      setDeadline(state.shard(), token, millis);
     }
   }
 

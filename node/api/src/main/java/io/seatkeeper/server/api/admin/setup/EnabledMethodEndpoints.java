@@ -5,14 +5,11 @@ import static io.seatkeeper.server.route.RouteAccess.SECRET;
 import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 
 import io.seatkeeper.core.command.Command.Mode;
-import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.admin.setup.EnabledMethodBodies.PaymentMethodChoice;
 import io.seatkeeper.server.api.admin.setup.EnabledMethodBodies.PaymentMethodSetting;
 import io.seatkeeper.server.api.admin.setup.EnabledMethodBodies.PaymentMethodSettings;
 import io.seatkeeper.server.api.admin.setup.EnabledMethodBodies.WalletDomain;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.shop.checkout.EnabledMethods;
 import io.seatkeeper.server.exchange.ApiResponse;
@@ -55,7 +52,6 @@ final class EnabledMethodEndpoints {
 
   private static final Set<String> CARDS = Set.of("card", "apple_pay", "google_pay");
 
-  private final Shard catalogue;
   private final DocumentStore<EnabledMethods> store;
   private final MerchantAccountMonitor monitor;
 
@@ -69,8 +65,7 @@ final class EnabledMethodEndpoints {
       @Nullable AccountException failure) {}
 
   EnabledMethodEndpoints(
-      Shard catalogue, DocumentStore<EnabledMethods> store, MerchantAccountMonitor monitor) {
-    this.catalogue = catalogue;
+      DocumentStore<EnabledMethods> store, MerchantAccountMonitor monitor) {
     this.store = store;
     this.monitor = monitor;
   }
@@ -98,7 +93,6 @@ final class EnabledMethodEndpoints {
     List<String> names = exchange.body(PaymentMethodChoice.class).methods();
     List<PaymentMethod> wanted =
         IntStream.range(0, names.size()).mapToObj(index -> parse(names.get(index), index)).toList();
-    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.PAYMENT_ATTEMPTS);
     Check check = check(exchange.credential().mode());
     DocumentStore.UpdateResult<EnabledMethods> stored =
         store.update(

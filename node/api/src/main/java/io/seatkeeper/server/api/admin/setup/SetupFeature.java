@@ -99,7 +99,7 @@ public final class SetupFeature extends ApiFeature {
             context.payments().providers(),
             context.mail()::pagesUrl,
             context.time());
-    addRoutes(new EnabledMethodEndpoints(context.catalogue(), methods, monitor).routes());
+    addRoutes(new EnabledMethodEndpoints(methods, monitor).routes());
     addRoutes(endpoint.route());
     store.refresh();
     schedule(

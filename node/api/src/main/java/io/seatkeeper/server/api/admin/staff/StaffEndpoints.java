@@ -6,8 +6,6 @@ import static io.seatkeeper.server.route.RouteScope.WORKSPACE;
 import static io.seatkeeper.server.route.RouteTrait.ALLOWED_IN_QUARANTINE;
 
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.Invitation;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.NewStaffMember;
@@ -16,7 +14,6 @@ import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMember;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffMembers;
 import io.seatkeeper.server.api.admin.staff.StaffBodies.StaffRole;
 import io.seatkeeper.server.api.admin.staff.StaffStore.StoredAccount;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.auth.ApiKeyCache;
 import io.seatkeeper.server.auth.KeyRoleNames;
 import io.seatkeeper.server.auth.StaffGrants;
@@ -42,7 +39,6 @@ final class StaffEndpoints {
   private static final int MAX_ACCOUNTS = 500;
   private static final int ID_BYTES = 6;
 
-  private final Shard catalogue;
   private final PersonalDataStore personalData;
   private final TimeSource time;
   private final StaffStore store;
@@ -50,13 +46,11 @@ final class StaffEndpoints {
   private final ApiKeyCache keys;
 
   StaffEndpoints(
-      Shard catalogue,
       PersonalDataStore personalData,
       TimeSource time,
       StaffStore store,
       StaffEmails emails,
       ApiKeyCache keys) {
-    this.catalogue = catalogue;
     this.personalData = personalData;
     this.time = time;
     this.store = store;
@@ -119,7 +113,6 @@ final class StaffEndpoints {
   private ApiResponse invite(Exchange exchange) throws InterruptedException {
     NewStaffMember body = exchange.body(NewStaffMember.class);
     String workspace = requireStaffWorkspace(exchange);
-    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     String name = NormalizedText.stripInvisible(body.name());
     String mail = MailAddress.parseOptional(body.mail(), "/mail");
     if (name.isBlank() || NormalizedText.hasControls(name) || mail.isEmpty()) {

@@ -38,7 +38,7 @@ public final class StaffFeature extends ApiFeature {
             store, keys, profiles, context.personalData(), context.proxies(), context.time());
     addRoutes(
         new StaffEndpoints(
-                context.catalogue(), context.personalData(), context.time(), store, emails, keys)
+                context.personalData(), context.time(), store, emails, keys)
             .routes());
     addRoutes(new PasswordEndpoints(store, login, emails, context.time(), guard).routes());
     addRoutes(new AccountEndpoints(store, login, emails, profiles, keys, context.time()).routes());

@@ -1,8 +1,6 @@
 package io.seatkeeper.server.api.inventory.charts;
 
 import io.seatkeeper.core.command.Command.PaperCommand;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.documents.DocumentStores;
@@ -54,10 +52,6 @@ public final class ChartDetailsStore {
    * from the chart editor has no details, and keeps those of the imported one.
    */
   void store(String workspace, String chart, ChartDetails details) throws InterruptedException {
-    if (!VersionedFeature.TOKEN_DEADLINES.isEnabledAt(
-        catalogue.read(ShardView::behaviourVersion))) {
-      return;
-    }
     ChartDetails before = get(workspace, chart).record();
     boolean isNew =
         before.id() == 0 && catalogue.read(view -> view.chart(workspace, chart)) == null;

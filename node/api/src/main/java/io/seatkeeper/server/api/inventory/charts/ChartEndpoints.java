@@ -15,11 +15,9 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
-import io.seatkeeper.core.engine.SeatEngine;
 import io.seatkeeper.core.outcome.Outcome.ChartStored;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
 import io.seatkeeper.core.state.VenueSummary;
 import io.seatkeeper.replication.Reply;
@@ -157,8 +155,7 @@ public final class ChartEndpoints {
                 ImportResult read =
                     DrawingImporter.read(
                         () ->
-                            new GZIPInputStream(new ByteArrayInputStream(saved.bytes().toArray())),
-                        minBehaviourVersion());
+                            new GZIPInputStream(new ByteArrayInputStream(saved.bytes().toArray())));
                 return splitIntoChunks(
                     VenueCodec.encode(ImportProblems.requireImported(read).venue()));
               });
@@ -250,16 +247,8 @@ public final class ChartEndpoints {
             ? SeatListImporter.read(
                 exchange.body()::open,
                 SeatListQuery.parse(exchange, answers.of(exchange.credential().workspace())),
-                minBehaviourVersion(),
                 permit::growToPlaces)
-            : DrawingImporter.read(exchange.body()::open, minBehaviourVersion()));
-  }
-
-  private int minBehaviourVersion() {
-    return shards.shards().stream()
-        .mapToInt(shard -> shard.read(ShardView::behaviourVersion))
-        .min()
-        .orElse(SeatEngine.OLDEST_BEHAVIOUR);
+            : DrawingImporter.read(exchange.body()::open));
   }
 
   /** Submits the chunks in order. A retry with the same key replays those already applied. */

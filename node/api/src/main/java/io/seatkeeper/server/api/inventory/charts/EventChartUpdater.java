@@ -9,10 +9,7 @@ import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ChartView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
@@ -96,7 +93,6 @@ public final class EventChartUpdater {
   /** Each change derives from the event's version. From a stale one, it would undo the last. */
   private Reply changeInTurn(EventMetadata metadata, ChartChange change)
       throws InterruptedException {
-    requireChartChanges(metadata);
     ReentrantLock lock = locks.get(metadata.number() % locks.size());
     lock.lockInterruptibly();
     try {
@@ -208,15 +204,6 @@ public final class EventChartUpdater {
     if (CapacityOverrides.capacityOf(venue, label) == 0) {
       throw Problems.invalidValue(
           "/areas", label + " is not a standing area. Change it in the seating chart.");
-    }
-  }
-
-  private void requireChartChanges(EventMetadata metadata) {
-    for (Shard shard : List.of(shards.catalogue(), metadata.shard())) {
-      if (!VersionedFeature.CHART_CHANGES.isEnabledAt(shard.read(ShardView::behaviourVersion))) {
-        String needed = Integer.toString(VersionedFeature.CHART_CHANGES.sinceVersion());
-        throw Problem.of(Rejection.BEHAVIOUR_TOO_OLD, needed).toException();
-      }
     }
   }
 

@@ -111,9 +111,8 @@ public final class CommandDispatcher {
   private void dispatch(Submission submission) {
     Shard shard = submission.targets().getFirst().shard();
     String key = CurrentApiKey.nameOf(submission.exchange().credentialOrNull());
-    Request request =
-        commandVersionGuard.adaptToShard(
-            shard, submission.toRequest().apply(shard).withCaller(key));
+    Request request = submission.toRequest().apply(shard).withCaller(key);
+    commandVersionGuard.requireSupport(shard, request.command());
     noteShard(submission.exchange(), shard);
     long sentNanos = time.nanos();
     var _ =
@@ -287,8 +286,8 @@ public final class CommandDispatcher {
 
   private Reply submitForReply(Shard shard, Request wanted, CancellationCheck check)
       throws InterruptedException {
-    Request named = wanted.by().isEmpty() ? wanted.withCaller(CurrentApiKey.name()) : wanted;
-    Request request = commandVersionGuard.adaptToShard(shard, named);
+    Request request = wanted.by().isEmpty() ? wanted.withCaller(CurrentApiKey.name()) : wanted;
+    commandVersionGuard.requireSupport(shard, request.command());
     for (BeforeCommand listener : listeners) {
       Refused refused;
       try {

@@ -5,7 +5,6 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.EventView.AreaShareView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.inventory.context.CommonResponses.UpdatedObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +29,6 @@ public record Taken(boolean area, int sold, int ordered, int held) {
         Boolean.FALSE.equals(update.forSale())
             || (update.blockReason() != null && !update.blockReason().isEmpty());
     boolean moved = update.channel() != null || update.channelCapacities() != null;
-    boolean buyable =
-        !withdrawn || !VersionedFeature.WITHDRAWING.isEnabledAt(shard.behaviourVersion());
     List<String> notes = new ArrayList<>();
     if (Boolean.TRUE.equals(update.forSale()) && !event.blockReason(object).isEmpty()) {
       notes.add("It is still blocked.");
@@ -41,7 +38,7 @@ public record Taken(boolean area, int sold, int ordered, int held) {
     }
     if (withdrawn || moved) {
       Taken taken = of(shard, event, object);
-      notes.addAll(taken.warnings(buyable));
+      notes.addAll(taken.warnings(!withdrawn));
       int offered =
           event.returnOffers(object, false).size() + event.returnOffers(object, true).size();
       if (offered > 0) {

@@ -14,7 +14,6 @@ import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.ShardView.DocumentKey;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.placement.CellDirectory;
@@ -331,9 +330,7 @@ public final class DocumentStore<T> {
   public long editionOf(Versioned<T> stored) {
     boolean mayMove =
         catalogue.read(
-            view ->
-                VersionedFeature.CELL_MOVES.isEnabledAt(view.behaviourVersion())
-                    && !ClusterDocuments.oldestFirst(view, CellDirectory.DOCUMENT).isEmpty());
+            view -> !ClusterDocuments.oldestFirst(view, CellDirectory.DOCUMENT).isEmpty());
     return mayMove ? stored.storedWallMillis() : stored.revision();
   }
 

@@ -102,7 +102,7 @@ final class BasketMessages {
    *
    * @param body has only that group's items
    * @param seed the key from which the order's reference is derived
-   * @param spansCells whether the basket has orders in another cell
+   * @param spansCells whether the basket has orders in another cell; only {@code 19c300ae} reads it
    */
   @Json
   record Opening(

@@ -7,7 +7,6 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -32,8 +31,6 @@ import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
 import io.seatkeeper.server.cell.CellCall.Empty;
-import io.seatkeeper.server.problem.Problem;
-import io.seatkeeper.server.problem.ProblemCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -119,15 +116,6 @@ record LocalBasketOrders(
   /** Rejects unknown events and labels, without opening anything. */
   Empty validate(Opening opening) {
     var _ = resolve(opening);
-    // An earlier release would take its own cell's orders for the whole basket.
-    if (opening.spansCells()
-        && !VersionedFeature.CELL_MOVES.isEnabledAt(
-            shards.catalogue().read(ShardView::behaviourVersion))) {
-      throw Problem.of(
-              ProblemCode.NOT_ACROSS_CELLS,
-              "A basket can combine the events of several cells once their upgrade is complete.")
-          .toException();
-    }
     return new Empty();
   }
 

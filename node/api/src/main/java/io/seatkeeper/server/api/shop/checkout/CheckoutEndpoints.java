@@ -2,10 +2,7 @@ package io.seatkeeper.server.api.shop.checkout;
 
 import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.version.VersionedFeature;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentEndpoint;
@@ -27,17 +24,14 @@ import java.util.stream.IntStream;
 public final class CheckoutEndpoints {
   private static final Pattern KEY = Pattern.compile("[A-Za-z0-9_-]+");
 
-  private final Shard catalogue;
   private final EventDirectory events;
   private final TimeSource time;
   private final DocumentStore<CheckoutSettings> store;
 
   CheckoutEndpoints(
-      Shard catalogue,
       EventDirectory events,
       TimeSource time,
       DocumentStore<CheckoutSettings> store) {
-    this.catalogue = catalogue;
     this.events = events;
     this.time = time;
     this.store = store;
@@ -55,8 +49,6 @@ public final class CheckoutEndpoints {
 
   /** Returns the settings to store. */
   public CheckoutSettings validateSettings(EventMetadata event, CheckoutSettings wanted) {
-    // Older nodes would ignore these rules, and drop the answers when they update a buyer.
-    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     if (Boolean.TRUE.equals(wanted.ticketList()) && !hasOnlyAreas(event.venue())) {
       throw Problems.invalidValue(
           "/ticketList", "The ticket list needs a seating chart that has only standing areas.");

@@ -48,7 +48,7 @@ public final class CheckoutFeature extends ApiFeature {
             texts);
     endpoints =
         new CheckoutEndpoints(
-            context.catalogue(), context.events(), context.time(), checkoutSettings);
+            context.events(), context.time(), checkoutSettings);
     addRoutes(endpoints.routes());
     addRoutes(new ConsentEndpoints(consents, exportsOf(context)).routes());
     addRoutes(

@@ -2,7 +2,7 @@ package io.seatkeeper.server.api.shop.mails;
 
 import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.version.VersionedFeature;
+import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.shows.EventDetailsBodies.Show;
 import io.seatkeeper.server.api.inventory.undecided.LaterEventChanges;
@@ -138,13 +138,8 @@ public final class NotificationService {
     boolean tooOld =
         due != null
             && OrderNotificationRule.isNotice(due.kind())
-            && found
-                .event()
-                .shard()
-                .read(
-                    view ->
-                        !VersionedFeature.TICKET_HOLDERS.isEnabledAt(view.behaviourVersion())
-                            || due.number() < view.wallMillis() - MAX_NOTICE_AGE.toMillis());
+            && due.number()
+                < found.event().shard().read(ShardView::wallMillis) - MAX_NOTICE_AGE.toMillis();
     return kept == null || due == null || tooOld
         ? Stream.empty()
         : Stream.of(outboxAddition(found, kept, due.kind(), due.number()));

@@ -5,12 +5,9 @@ import static io.seatkeeper.server.route.RouteScope.EVENT;
 
 import io.seatkeeper.core.command.KeyRole;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.mails.EventMessages;
@@ -49,7 +46,6 @@ final class MessageEndpoints {
   /** Every buyer's record notes each message. */
   private static final int MAX_PER_EVENT = 30;
 
-  private final Shard catalogue;
   private final ActiveMailServer mailServer;
   private final EventDirectory events;
   private final TimeSource time;
@@ -58,14 +54,12 @@ final class MessageEndpoints {
   private final MessageDeliveryTask delivery;
 
   MessageEndpoints(
-      Shard catalogue,
       ActiveMailServer mailServer,
       EventDirectory events,
       TimeSource time,
       EventMessages messages,
       NotificationService notifications,
       MessageDeliveryTask delivery) {
-    this.catalogue = catalogue;
     this.mailServer = mailServer;
     this.events = events;
     this.time = time;
@@ -116,7 +110,6 @@ final class MessageEndpoints {
     NewMessage body = exchange.body(NewMessage.class);
     String subject = validateSubjectAndText(body.subject(), body.text());
     EventMetadata event = events.find(exchange);
-    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.CHECKOUT_AND_STAFF);
     var _ = requireMailServer(event);
     // A retry has the same id. Orders are stamped by the log's clock, which may be ahead.
     String id = HexFormat.of().toHexDigits(exchange.keys().commandKey("message").identityHigh());

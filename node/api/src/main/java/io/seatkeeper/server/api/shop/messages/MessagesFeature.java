@@ -27,7 +27,6 @@ public final class MessagesFeature extends ApiFeature {
             context.shards());
     addRoutes(
         new MessageEndpoints(
-                context.catalogue(),
                 context.mail(),
                 context.events(),
                 context.time(),

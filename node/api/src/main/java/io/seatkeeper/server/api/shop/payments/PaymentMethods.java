@@ -2,7 +2,6 @@ package io.seatkeeper.server.api.shop.payments;
 
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.inventory.documents.DocumentStore;
 import io.seatkeeper.server.api.inventory.salesrules.PriceBodies;
@@ -141,10 +140,7 @@ public final class PaymentMethods {
   List<PaymentMethod> onlineMethods(EventMetadata event) {
     EnabledMethods chosen = enabled.get(event.workspace(), EnabledMethods.NAME).record();
     PaymentProvider provider = policy.providers().of(event.mode());
-    if (chosen.methods().isEmpty()
-        || provider == null
-        || !VersionedFeature.PAYMENT_ATTEMPTS.isEnabledAt(
-            event.shard().read(ShardView::behaviourVersion))) {
+    if (chosen.methods().isEmpty() || provider == null) {
       return List.of();
     }
     String currency = currencyOf(event);

@@ -23,7 +23,6 @@ import io.seatkeeper.server.lifecycle.DocumentKind.QuotaClass;
 import io.seatkeeper.server.lifecycle.DocumentOwner;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
-import io.seatkeeper.server.problem.ProblemException;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
@@ -193,16 +192,9 @@ public final class ReceiptNumbers implements CommandDispatcher.BeforeCommand {
   }
 
   private int pinSeries(String workspace, int number, Series series) {
-    try {
-      return updateSeries(
-              pinned, workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
-          .series;
-    } catch (ProblemException e) {
-      if (!e.problem().is(Rejection.BEHAVIOUR_TOO_OLD)) {
-        throw e;
-      }
-      return series.series;
-    }
+    return updateSeries(
+            pinned, workspace, Integer.toString(number), was -> was.series > 0 ? was : series)
+        .series;
   }
 
   static String correctionNumber(String first, int count) {

@@ -180,10 +180,7 @@ final class OfferNotifications {
 
   private boolean trySubmit(EventMetadata event, WaitingListCommand command)
       throws InterruptedException {
-    return OrderOperations.tryRun(
-        () -> lists.submit(event, command),
-        Rejection.ORDER_STILL_OPEN,
-        Rejection.BEHAVIOUR_TOO_OLD);
+    return OrderOperations.tryRun(() -> lists.submit(event, command), Rejection.ORDER_STILL_OPEN);
   }
 
   private List<PersonalDataChange> notificationChanges(

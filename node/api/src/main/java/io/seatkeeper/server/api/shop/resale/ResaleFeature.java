@@ -117,7 +117,7 @@ public final class ResaleFeature extends ApiFeature {
     contactMails.addAudience(new WaitingFans(lists, contacts, context.time()));
     addRoutes(
         new ResaleSettingsEndpoints(
-                context.catalogue(), context.mail(), context.events(), resalePolicy, lists)
+                context.mail(), context.events(), resalePolicy, lists)
             .routes());
     addRoutes(
         new WaitingListEndpoints(

@@ -14,13 +14,10 @@ import io.seatkeeper.core.order.TicketChange;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitinglist.WaitingListView;
 import io.seatkeeper.replication.Reply;
-import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
-import io.seatkeeper.server.api.inventory.context.CommandVersionGuard;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
 import io.seatkeeper.server.api.inventory.context.EventMetadata;
 import io.seatkeeper.server.api.shop.resale.ResaleBodies.CategoryDemand;
@@ -40,19 +37,16 @@ import org.jspecify.annotations.Nullable;
 final class ResaleSettingsEndpoints {
   private static final String PATH = "/v1/events/{event}/resale";
 
-  private final Shard catalogue;
   private final ActiveMailServer mailServer;
   private final EventDirectory events;
   private final ResalePolicy policy;
   private final WaitingListService service;
 
   ResaleSettingsEndpoints(
-      Shard catalogue,
       ActiveMailServer mailServer,
       EventDirectory events,
       ResalePolicy policy,
       WaitingListService service) {
-    this.catalogue = catalogue;
     this.mailServer = mailServer;
     this.events = events;
     this.policy = policy;
@@ -83,7 +77,6 @@ final class ResaleSettingsEndpoints {
   private ApiResponse set(Exchange exchange) throws InterruptedException {
     ResaleSettings settings = exchange.body(ResaleSettings.class);
     EventMetadata event = events.find(exchange);
-    CommandVersionGuard.requireFeature(catalogue, VersionedFeature.RESALE);
     Reply reply =
         policy.store().store(event.workspace(), event.key(), PaperCommand.ANY_REVISION, settings);
     service.applySettings(event);

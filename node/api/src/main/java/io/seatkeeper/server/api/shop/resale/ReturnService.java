@@ -8,7 +8,6 @@ import io.seatkeeper.core.outcome.OrderState;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -213,13 +212,9 @@ final class ReturnService {
             buyer, List.of(new OrderItem(ticket.event(), ticket.object(), 1, type)));
       }
     }
-    boolean notifies =
-        !quietly
-            && VersionedFeature.RETURN_CLAIMS.isEnabledAt(
-                seller.event().shard().read(ShardView::behaviourVersion));
     operations.changeTicket(
         seller,
-        notifies ? TicketAction.EXPIRE_RETURN : TicketAction.WITHDRAW_RETURN,
+        quietly ? TicketAction.WITHDRAW_RETURN : TicketAction.EXPIRE_RETURN,
         placeOf(ticket),
         0);
     return true;

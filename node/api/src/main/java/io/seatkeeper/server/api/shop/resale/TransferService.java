@@ -4,8 +4,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.core.command.OrderCommand.TicketAction;
 import io.seatkeeper.core.outcome.Rejection;
 import io.seatkeeper.core.state.OrderView;
-import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.personaldata.PersonalDataChange;
 import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -135,9 +133,6 @@ final class TransferService {
       }
     }
     EventMetadata event = ticket.order().event();
-    boolean numbered =
-        VersionedFeature.TICKET_HOLDERS.isEnabledAt(
-            event.shard().read(ShardView::behaviourVersion));
     Recipient recipient =
         new Recipient(
             mail,
@@ -149,7 +144,7 @@ final class TransferService {
             0,
             "",
             Map.of(),
-            numbered ? ticket.held().number() : null,
+            ticket.held().number(),
             null);
     StoredRecipient stored =
         new StoredRecipient(

@@ -17,7 +17,6 @@ import io.seatkeeper.core.pricing.Quote;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.TokenView;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.core.waitinglist.WaitingListEntry;
 import io.seatkeeper.core.waitinglist.WaitingListEntry.Status;
 import io.seatkeeper.core.waitingroom.QueueDrawHasher;
@@ -161,11 +160,7 @@ final class WaitingListService {
   /** Gives the engine the mode that the settings and the time call for. */
   void applySettings(EventMetadata event) throws InterruptedException {
     List<String> hidden = codes.get(event).hidden();
-    if (readEvent(
-        event,
-        (view, seen) ->
-            VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())
-                && !seen.waitingList().header().hiddenTypes().equals(hidden))) {
+    if (readEvent(event, (_, seen) -> !seen.waitingList().header().hiddenTypes().equals(hidden))) {
       submit(event, new WaitingListCommand.HideTicketTypes(event.number(), hidden));
     }
     if (readEvent(event, (_, seen) -> seen.waitingList().header().mode()) != effectiveMode(event)) {
@@ -177,11 +172,7 @@ final class WaitingListService {
 
   /** Makes the offers that have become possible without a command. */
   void reallocate(EventMetadata event) throws InterruptedException {
-    if (readEvent(
-        event,
-        (view, seen) ->
-            VersionedFeature.RETURN_CLAIMS.isEnabledAt(view.behaviourVersion())
-                && seen.waitingList().count(Status.WAITING) > 0)) {
+    if (readEvent(event, (_, seen) -> seen.waitingList().count(Status.WAITING) > 0)) {
       submit(
           event, new WaitingListCommand.HideTicketTypes(event.number(), codes.get(event).hidden()));
     }

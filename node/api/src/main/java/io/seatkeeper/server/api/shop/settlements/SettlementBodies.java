@@ -31,7 +31,7 @@ public final class SettlementBodies {
           List<TicketTypeSales> ticketTypes,
       @ApiDoc(
               "The same tickets by source: the ten best-selling, then all others, then direct"
-                  + " sales. Absent from nodes of earlier releases.")
+                  + " sales.")
           @Nullable List<SourceSales> sources) {}
 
   /** One source's booked tickets in one currency. */

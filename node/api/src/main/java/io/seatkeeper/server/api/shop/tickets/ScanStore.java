@@ -5,9 +5,7 @@ import io.seatkeeper.core.command.Bytes;
 import io.seatkeeper.core.command.Command.StorePaper;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.outcome.Rejection;
-import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.core.state.StoredDocument;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.Shard;
 import io.seatkeeper.replication.ShardRouter;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
@@ -101,12 +99,9 @@ public final class ScanStore implements MoveParticipant {
     }
   }
 
-  /** Older builds cannot read a chunk that records the revisions of its scans. */
-  private ScanChunk readForAppend(StoredDocument document) {
-    ScanChunk chunk = ScanChunk.read(document.bytes().toArray());
-    return VersionedFeature.SCAN_TIMESTAMPS.isEnabledAt(catalogue.read(ShardView::behaviourVersion))
-        ? chunk.withRevisions(document.revision())
-        : chunk;
+  /** The scans that a chunk has so far keep the revision at which they were stored. */
+  private static ScanChunk readForAppend(StoredDocument document) {
+    return ScanChunk.read(document.bytes().toArray()).withRevisions(document.revision());
   }
 
   /**

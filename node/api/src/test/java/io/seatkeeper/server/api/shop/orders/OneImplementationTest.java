@@ -28,8 +28,6 @@ class OneImplementationTest {
       }
     }
 
-    // CommandVersionGuard only adapts a command to a shard of an older version.
-    assertThat(making)
-        .containsExactlyInAnyOrder("OrderOperations.java", "CommandVersionGuard.java");
+    assertThat(making).containsExactly("OrderOperations.java");
   }
 }
