@@ -1,6 +1,11 @@
 package io.seatkeeper.server;
 
+import io.seatkeeper.replication.storage.Stop;
+import io.seatkeeper.server.auth.WorkspaceKeys;
 import io.seatkeeper.server.http.SeatkeeperServer;
+import io.seatkeeper.server.http.ServerConfig;
+import io.seatkeeper.server.payment.PaymentSettings;
+import io.seatkeeper.server.payment.Providers;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -8,35 +13,32 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The public members of the Java types that payment providers and programs that start a node use.
- */
+/** The Java names that the manual and its example show, and those that their signatures need. */
 final class JavaSignatures {
   private static final String TYPES =
       """
-      core.command.Command$Mode
-      replication.ClusterConfig replication.FatalHandler replication.NodeConfig
-      replication.storage.Stop replication.storage.StopReason replication.tls.TlsFiles
-      server.Main server.auth.WorkspaceKeys
-      server.exchange.AllowedOrigins server.exchange.HttpBounds server.exchange.Rate
-      server.exchange.RateLimits server.exchange.TrustedProxies
-      server.http.HttpsSettings server.http.RetryMemory server.http.ServerConfig
-      server.mail.MailSettings server.telemetry.Telemetry server.telemetry.TraceSettings
+      core.command.Command$Mode replication.FatalHandler
       server.payment.Card server.payment.CardForm server.payment.Charge server.payment.Dispute
       server.payment.Lookout server.payment.MadeRefund server.payment.NotDoneException
       server.payment.OrderName server.payment.PartRefund server.payment.PaymentNews
-      server.payment.PaymentProvider server.payment.PaymentSettings server.payment.Providers
-      server.payment.Standing
+      server.payment.PaymentProvider server.payment.Standing
       """;
 
-  /** Its other methods serve the command line. */
-  private static final Set<String> SERVER_METHODS =
-      Set.of("start", "port", "freshKeys", "keysTold", "close");
+  /** Types of which only some members are stable. A constructor has its type's name. */
+  private static final Map<Class<?>, Set<String>> MEMBERS =
+      Map.of(
+          SeatkeeperServer.class, Set.of("start", "port", "freshKeys", "keysTold", "close"),
+          ServerConfig.class, Set.of("in", "onPort"),
+          Stop.class, Set.of(),
+          WorkspaceKeys.class, Set.of("secretKey", "publicKey"),
+          PaymentSettings.class, Set.of("with"),
+          Providers.class, Set.of(Providers.class.getName()));
 
   private static final Set<String> GENERATED =
       Set.of("equals", "hashCode", "toString", "values", "valueOf");
@@ -47,12 +49,14 @@ final class JavaSignatures {
   private JavaSignatures() {}
 
   static List<String> all() throws ClassNotFoundException {
-    List<String> lines = new ArrayList<>(List.of(SeatkeeperServer.class.getName()));
-    for (Method method : SeatkeeperServer.class.getMethods()) {
-      if (SERVER_METHODS.contains(method.getName()) && method.getParameterCount() <= 2) {
-        lines.add(signature(method));
-      }
-    }
+    List<String> lines = new ArrayList<>();
+    MEMBERS.forEach(
+        (type, names) -> {
+          lines.add(type.getName());
+          publicMembers(type)
+              .filter(member -> names.contains(member.getName()))
+              .forEach(member -> lines.add(signature(member)));
+        });
     for (String name : TYPES.lines().flatMap(line -> Stream.of(line.split(" ", -1))).toList()) {
       describe(Class.forName("io.seatkeeper." + name), lines);
     }
@@ -76,13 +80,18 @@ final class JavaSignatures {
       lines.add(
           type.getName() + "." + field.getName() + ": " + field.getGenericType().getTypeName());
     }
-    Stream.concat(Stream.of(type.getConstructors()), Stream.of(type.getDeclaredMethods()))
-        .filter(each -> Modifier.isPublic(each.getModifiers()) && !each.isSynthetic())
+    publicMembers(type)
         .filter(each -> !GENERATED.contains(each.getName()))
         .forEach(each -> lines.add(signature(each)));
     Stream.of(type.getClasses())
         .filter(each -> type.equals(each.getDeclaringClass()))
         .forEach(each -> describe(each, lines));
+  }
+
+  private static Stream<Executable> publicMembers(Class<?> type) {
+    return Stream.<Executable>concat(
+            Stream.of(type.getConstructors()), Stream.of(type.getDeclaredMethods()))
+        .filter(each -> Modifier.isPublic(each.getModifiers()) && !each.isSynthetic());
   }
 
   /** Marks what has a default: an implementation that leaves it out must go on compiling. */

@@ -46,70 +46,19 @@ public record ClusterConfig(
     port(address);
   }
 
-  public ClusterConfig(
-      String name,
-      String region,
-      String address,
-      String listenHost,
-      List<String> seeds,
-      boolean votes,
-      int voters,
-      long repairAfterMillis,
-      long electionTimeoutMillis,
-      long firstElectionMillis,
-      @Nullable TlsFiles tls) {
-    this(
-        name,
-        new Locality(region, ""),
-        address,
-        listenHost,
-        seeds,
-        votes,
-        voters,
-        repairAfterMillis,
-        electionTimeoutMillis,
-        firstElectionMillis,
-        tls);
-  }
-
-  /** Uses the same timeout for the first election as for later ones. */
-  public ClusterConfig(
-      String name,
-      String region,
-      String address,
-      String listenHost,
-      List<String> seeds,
-      boolean votes,
-      int voters,
-      long repairAfterMillis,
-      long electionTimeoutMillis,
-      @Nullable TlsFiles tls) {
-    this(
-        name,
-        region,
-        address,
-        listenHost,
-        seeds,
-        votes,
-        voters,
-        repairAfterMillis,
-        electionTimeoutMillis,
-        electionTimeoutMillis,
-        tls);
-  }
-
   /** A voting node with the defaults, in plain text. */
   public static ClusterConfig of(String name, String address, List<String> seeds) {
     String host = address.substring(0, address.lastIndexOf(':'));
     return new ClusterConfig(
         name,
-        Locality.DEFAULT.region(),
+        Locality.DEFAULT,
         address,
         host,
         seeds,
         true,
         VOTERS,
         REPAIR_AFTER_MILLIS,
+        ELECTION_TIMEOUT_MILLIS,
         ELECTION_TIMEOUT_MILLIS,
         null);
   }
@@ -118,10 +67,6 @@ public record ClusterConfig(
     Builder copy = new Builder();
     copy.tls = files;
     return copy.build();
-  }
-
-  public ClusterConfig standing(String itsRegion, boolean mayVote) {
-    return standing(new Locality(itsRegion, ""), mayVote);
   }
 
   public ClusterConfig standing(Locality itsLocality, boolean mayVote) {

@@ -35,37 +35,16 @@ public record NodeConfig(
     }
   }
 
-  public NodeConfig(
-      Path dataDirectory, Batching batching, Upkeep upkeep, @Nullable ClusterConfig cluster) {
-    this(dataDirectory, batching, upkeep, Patience.DEFAULT, cluster, FORGET_MILLIS);
-  }
-
-  /** A node on the machine's clocks. */
-  public NodeConfig(
-      Path dataDirectory,
-      Batching batching,
-      Upkeep upkeep,
-      Patience patience,
-      @Nullable ClusterConfig cluster,
-      long forgetMillis) {
-    this(
-        dataDirectory,
-        batching,
-        upkeep,
-        patience,
-        cluster,
-        forgetMillis,
-        new Scheduler(TimeSource.SYSTEM));
-  }
-
-  /** A standalone node. */
-  public NodeConfig(Path dataDirectory, Batching batching, Upkeep upkeep) {
-    this(dataDirectory, batching, upkeep, null);
-  }
-
-  /** The defaults, in a directory. */
+  /** The defaults of a standalone node on the machine's clocks, in a directory. */
   public static NodeConfig in(Path dataDirectory) {
-    return new NodeConfig(dataDirectory, Batching.DEFAULT, Upkeep.DEFAULT);
+    return new NodeConfig(
+        dataDirectory,
+        Batching.DEFAULT,
+        Upkeep.DEFAULT,
+        Patience.DEFAULT,
+        null,
+        FORGET_MILLIS,
+        new Scheduler(TimeSource.SYSTEM));
   }
 
   public NodeConfig withBatching(Batching other) {
@@ -182,18 +161,13 @@ public record NodeConfig(
    * @param hungDiskMillis how long a leader's disk may hang before it hands its leadership over
    */
   public record Patience(long stuckMillis, long standstillMillis, long hungDiskMillis) {
-    private static final long HUNG_DISK_MILLIS = 1_000;
 
-    public static final Patience DEFAULT = new Patience(30_000, 300_000);
+    public static final Patience DEFAULT = new Patience(30_000, 300_000, 1_000);
 
     public Patience {
       if (stuckMillis < 1 || standstillMillis < 1 || hungDiskMillis < 1) {
         throw new IllegalArgumentException("stall timeouts must be at least 1");
       }
-    }
-
-    public Patience(long stuckMillis, long standstillMillis) {
-      this(stuckMillis, standstillMillis, HUNG_DISK_MILLIS);
     }
   }
 }

@@ -186,11 +186,10 @@ public final class Cluster implements AutoCloseable {
     if (stable) {
       shaped = shaped.withElectionTimeouts(shaped.firstElectionMillis(), STABLE_MILLIS);
     }
-    return new NodeConfig(
-            root.resolve("n" + (node + 1)),
-            stable ? PATIENT_BATCHING : Batching.DEFAULT,
-            upkeep,
-            shaped)
+    return NodeConfig.in(root.resolve("n" + (node + 1)))
+        .withBatching(stable ? PATIENT_BATCHING : Batching.DEFAULT)
+        .withUpkeep(upkeep)
+        .inCluster(shaped)
         .withForgetMillis(forgetMillis)
         .withPatience(patience)
         .withTime(time);

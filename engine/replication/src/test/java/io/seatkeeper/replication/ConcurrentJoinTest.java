@@ -6,6 +6,7 @@ import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.PeerChannels;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerWriter;
+import io.seatkeeper.replication.placement.Locality;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -113,7 +114,7 @@ final class ConcurrentJoinTest {
 
   private Cluster withOneVoter(int nodes) {
     Cluster cluster =
-        new Cluster(root, nodes, 1).shaped((node, usual) -> usual.standing("local", node == 0));
+        new Cluster(root, nodes, 1).shaped((node, usual) -> usual.standing(new Locality("local", ""), node == 0));
     cluster.found();
     return cluster;
   }

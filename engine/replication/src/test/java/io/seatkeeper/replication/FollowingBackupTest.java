@@ -11,7 +11,6 @@ import io.seatkeeper.core.command.Command.StoreChartChunk;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.RequestKey;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.backup.BackupSettings;
 import io.seatkeeper.replication.backup.ContinuousBackup;
@@ -373,7 +372,7 @@ final class FollowingBackupTest {
 
   private Node open(String name) {
     return Node.open(
-        new NodeConfig(root.resolve(name), Batching.DEFAULT, UPKEEP),
+        NodeConfig.in(root.resolve(name)).withUpkeep(UPKEEP),
         (stop, cause) -> {
           throw new AssertionError(stop.line(), cause);
         });

@@ -1,6 +1,5 @@
 package io.seatkeeper.replication;
 
-import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.cluster.ClusterSetup;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.peer.PeerUnreachableException;
@@ -35,7 +34,7 @@ final class JoiningNode {
     ClusterConfig cluster =
         ClusterConfig.of(arguments[1], arguments[2], List.of(arguments[3].split(",")));
     NodeConfig config =
-        new NodeConfig(Path.of(arguments[0]), Batching.DEFAULT, Nodes.RARE_UPKEEP)
+        NodeConfig.in(Path.of(arguments[0])).withUpkeep(Nodes.RARE_UPKEEP)
             .inCluster(cluster);
     try (ClusterSetup setup = new ClusterSetup(config)) {
       join(setup);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.core.state.ShardView;
 import io.seatkeeper.replication.AuditReader.AuditRecord;
-import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.testsupport.TestSeed;
@@ -201,7 +200,7 @@ class KillTest {
 
   private Node open(Path directory) {
     return Node.open(
-        new NodeConfig(directory, Batching.DEFAULT, NONE),
+        NodeConfig.in(directory).withUpkeep(NONE),
         (stop, cause) -> broken.add(stop.line()));
   }
 

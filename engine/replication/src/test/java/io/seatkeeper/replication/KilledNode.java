@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.seatkeeper.core.outcome.Outcome.Done;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.node.Node;
 import java.io.FileDescriptor;
@@ -55,7 +54,7 @@ final class KilledNode {
   }
 
   private void sell(Path directory, long seed, int round) throws InterruptedException {
-    NodeConfig config = new NodeConfig(directory, Batching.DEFAULT, BUSY);
+    NodeConfig config = NodeConfig.in(directory).withUpkeep(BUSY);
     try (Node node =
         Node.open(
             config,

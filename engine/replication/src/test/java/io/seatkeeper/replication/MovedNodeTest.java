@@ -78,13 +78,14 @@ final class MovedNodeTest {
   private static ClusterConfig withFirstSeedOnly(ClusterConfig usual) {
     return new ClusterConfig(
         usual.name(),
-        usual.region(),
+        usual.locality(),
         usual.address(),
         usual.listenHost(),
         usual.seeds().subList(0, 1),
         usual.votes(),
         usual.voters(),
         usual.repairAfterMillis(),
+        usual.electionTimeoutMillis(),
         usual.electionTimeoutMillis(),
         usual.tls());
   }

@@ -8,7 +8,6 @@ import io.seatkeeper.core.command.Command.HoldObjects;
 import io.seatkeeper.core.command.Request;
 import io.seatkeeper.core.command.Selection;
 import io.seatkeeper.core.command.TokenLease;
-import io.seatkeeper.replication.NodeConfig.Batching;
 import io.seatkeeper.replication.NodeConfig.Upkeep;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.storage.DurableFiles;
@@ -71,7 +70,7 @@ public final class Nodes {
   }
 
   static NodeConfig config(Path directory) {
-    return new NodeConfig(directory, Batching.DEFAULT, RARE_UPKEEP);
+    return NodeConfig.in(directory).withUpkeep(RARE_UPKEEP);
   }
 
   public static Request book(String order) {

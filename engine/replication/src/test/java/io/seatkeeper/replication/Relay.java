@@ -43,13 +43,14 @@ final class Relay implements AutoCloseable {
   static ClusterConfig before(ClusterConfig usual) {
     return new ClusterConfig(
         usual.name(),
-        usual.region(),
+        usual.locality(),
         usual.address(),
         BEHIND,
         usual.seeds(),
         usual.votes(),
         usual.voters(),
         usual.repairAfterMillis(),
+        usual.electionTimeoutMillis(),
         usual.electionTimeoutMillis(),
         usual.tls());
   }

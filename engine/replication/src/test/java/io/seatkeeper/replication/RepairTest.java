@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.cluster.MembershipStep;
 import io.seatkeeper.replication.node.Node;
+import io.seatkeeper.replication.placement.Locality;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +81,7 @@ final class RepairTest {
     Cluster shaped =
         new Cluster(root, voters + 1, 1)
             .stable()
-            .shaped((node, usual) -> node == voters ? usual.standing("far", false) : usual);
+            .shaped((node, usual) -> node == voters ? usual.standing(new Locality("far", ""), false) : usual);
     try (Cluster cluster = shaped.begun()) {
       Node far = cluster.node(voters);
 
@@ -104,7 +105,7 @@ final class RepairTest {
   void shouldKeepANodeWithoutAVoteAliveWhileNobodyLeads() {
     Cluster shaped =
         new Cluster(root, 3, 1)
-            .shaped((node, usual) -> node == 2 ? usual.standing("far", false) : usual);
+            .shaped((node, usual) -> node == 2 ? usual.standing(new Locality("far", ""), false) : usual);
     try (Cluster cluster = shaped.begun()) {
       Node far = cluster.node(2);
       Reply sold = Nodes.get(far.shard().submit(Cluster.book("before")));

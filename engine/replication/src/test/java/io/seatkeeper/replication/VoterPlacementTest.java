@@ -13,6 +13,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.placement.FailureDomain;
 import io.seatkeeper.replication.placement.FaultTolerance;
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.time.AdjustableTime;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class VoterPlacementTest {
   private Cluster inRegions(int shards, String... regions) {
     return new Cluster(root, regions.length, shards)
         .withTime(time)
-        .shaped((node, usual) -> usual.standing(regions[node], true));
+        .shaped((node, usual) -> usual.standing(new Locality(regions[node], ""), true));
   }
 
   private static ClusterParticipant participant(Node node) {

@@ -60,11 +60,14 @@ final class QuietSaleTest {
                 .withBounds(USUAL.keeping(USUAL.idleMillis() / 100, USUAL.proxyIdleMillis() / 100))
                 .withLimits(
                     new RateLimits(
+                        Rate.UNLIMITED,
                         usual.liveAddress(),
+                        Rate.UNLIMITED,
                         usual.testAddress(),
                         usual.publicKey(),
                         usual.admission(),
-                        TrustedProxies.of(List.of("127.0.0.1")))));
+                        TrustedProxies.of(List.of("127.0.0.1")),
+                        false)));
   }
 
   @AfterEach

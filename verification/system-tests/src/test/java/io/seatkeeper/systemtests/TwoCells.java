@@ -108,7 +108,7 @@ final class TwoCells implements AutoCloseable {
     ClusterConfig cluster =
         new ClusterConfig(
                 name,
-                region,
+                new Locality(region, "", cell),
                 seeds.getLast(),
                 BEHIND_LINK,
                 seeds.subList(0, 1),
@@ -116,8 +116,8 @@ final class TwoCells implements AutoCloseable {
                 ClusterConfig.VOTERS,
                 ClusterConfig.REPAIR_AFTER_MILLIS,
                 ClusterConfig.ELECTION_TIMEOUT_MILLIS,
-                tls)
-            .standing(new Locality(region, "", cell), true);
+                ClusterConfig.ELECTION_TIMEOUT_MILLIS,
+                tls);
     Path data = folder.resolve(name);
     return TestServer.config(data)
         .withNode(TestServer.stableMember(data, cluster).withTime(time))

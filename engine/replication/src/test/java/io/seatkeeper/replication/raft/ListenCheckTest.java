@@ -108,7 +108,7 @@ final class ListenCheckTest {
       ClusterConfig cluster =
           ClusterConfig.of("n1", HERE + ":" + other.getAddress().getPort(), List.of());
       NodeConfig config =
-          new NodeConfig(directory, NodeConfig.Batching.DEFAULT, Nodes.RARE_UPKEEP, cluster);
+          NodeConfig.in(directory).withUpkeep(Nodes.RARE_UPKEEP).inCluster(cluster);
       try (ClusterSetup setup = new ClusterSetup(config)) {
         setup.init(1);
       }

@@ -30,7 +30,8 @@ public record HttpBounds(
   private static final int PROXY_IDLE_MILLIS = 3_700_000;
 
   public static final HttpBounds DEFAULT =
-      new HttpBounds(8192, 256L * 1024 * 1024, 256, 30_000, 2000, 20_000, 0);
+      new HttpBounds(
+          8192, 256L * 1024 * 1024, 256, 30_000, 2000, 20_000, 0, IDLE_MILLIS, PROXY_IDLE_MILLIS);
 
   /** Queue joins are batched, so each waits a quarter of a second for its response. */
   private static final int JOINS_PER_REQUEST = 4;
@@ -47,27 +48,6 @@ public record HttpBounds(
         || proxyIdleMillis < 1) {
       throw new IllegalArgumentException("these limits would reject every request");
     }
-  }
-
-  /** Creates limits with the default idle timeouts. */
-  public HttpBounds(
-      int requestsInProgress,
-      long bodyBytes,
-      int blockingRequests,
-      long bodyMillis,
-      long causalMillis,
-      int watchers,
-      long drainMillis) {
-    this(
-        requestsInProgress,
-        bodyBytes,
-        blockingRequests,
-        bodyMillis,
-        causalMillis,
-        watchers,
-        drainMillis,
-        IDLE_MILLIS,
-        PROXY_IDLE_MILLIS);
   }
 
   /** Returns a copy with other idle timeouts. */

@@ -40,36 +40,6 @@ public record RateLimits(
           TrustedProxies.NONE,
           false);
 
-  /** Limits that count buyers by their address alone. */
-  public RateLimits(
-      Rate liveAddress,
-      Rate testAddress,
-      Rate publicKey,
-      Rate admission,
-      TrustedProxies proxies,
-      boolean signedBuyers) {
-    this(
-        Rate.UNLIMITED,
-        liveAddress,
-        Rate.UNLIMITED,
-        testAddress,
-        publicKey,
-        admission,
-        proxies,
-        signedBuyers);
-  }
-
-  /** Limits by address alone, without requiring signed buyers. */
-  public RateLimits(
-      Rate liveAddress, Rate testAddress, Rate publicKey, Rate admission, TrustedProxies proxies) {
-    this(liveAddress, testAddress, publicKey, admission, proxies, false);
-  }
-
-  /** Returns a copy that trusts connections to the gateway port; 0 for none. */
-  public RateLimits withGatewaysAt(int port) {
-    return withGatewaysAt(each -> each == port);
-  }
-
   /** Returns a copy that trusts connections to the ports for gateways and other cells. */
   public RateLimits withGatewaysAt(IntPredicate ports) {
     return new RateLimits(

@@ -102,7 +102,9 @@ class BuyerRateLimiterTest {
   void shouldLetNothingButTheAddressCountWhereThatIsAllThatIsLimited() {
     RateLimits old =
         new RateLimits(
+            Rate.UNLIMITED,
             new Rate(30, 100),
+            Rate.UNLIMITED,
             Rate.UNLIMITED,
             Rate.UNLIMITED,
             Rate.UNLIMITED,

@@ -49,10 +49,13 @@ final class ClusterSettings {
               : "is missing: set 'certificate', 'key' and 'authorities'. Or set 'plain-text: true',"
                   + " which lets anyone who can reach the address read and change everything");
     }
+    long electionTimeoutMillis =
+        cluster.number(
+            "election-timeout-millis", ClusterConfig.ELECTION_TIMEOUT_MILLIS, 300, 10_000);
     ClusterConfig config =
         new ClusterConfig(
             name,
-            locality.region(),
+            locality,
             address,
             cluster.text("listen", host),
             seeds,
@@ -60,12 +63,12 @@ final class ClusterSettings {
             cluster.number("voters", ClusterConfig.VOTERS, 1, 7),
             cluster.number(
                 "repair-after-millis", ClusterConfig.REPAIR_AFTER_MILLIS, 1000, MAX_REPAIR_MILLIS),
-            cluster.number(
-                "election-timeout-millis", ClusterConfig.ELECTION_TIMEOUT_MILLIS, 300, 10_000),
+            electionTimeoutMillis,
+            electionTimeoutMillis,
             tls);
     cluster.number("gateway-port", 0, 0, 65_535);
     cluster.rejectUnknownKeys();
-    return config.standing(locality, config.votes());
+    return config;
   }
 
   /** Orchestrators pass the zone in the environment. Invalid names are sanitised, not rejected. */

@@ -252,7 +252,8 @@ public record Configuration(
     Patience defaults = Patience.DEFAULT;
     return new Patience(
         log.number("stuck-millis", defaults.stuckMillis(), 1_000, DAY_MILLIS),
-        log.number("standstill-millis", defaults.standstillMillis(), 1_000, DAY_MILLIS));
+        log.number("standstill-millis", defaults.standstillMillis(), 1_000, DAY_MILLIS),
+        defaults.hungDiskMillis());
   }
 
   /** A gateway's default limit for bodies leaves heap for its live feed clients. */

@@ -55,37 +55,6 @@ public record ServerConfig(
   /** The default name of the first workspace. */
   public static final String WORKSPACE = "main";
 
-  /** A node that speaks plain HTTP only and sends no mail. */
-  public ServerConfig(
-      NodeConfig node,
-      String host,
-      int port,
-      String workspace,
-      Mode mode,
-      HttpBounds bounds,
-      RateLimits limits,
-      AllowedOrigins origins,
-      RetryMemory retries,
-      Telemetry telemetry,
-      FatalHandler fatal,
-      int gatewayPort) {
-    this(
-        node,
-        host,
-        port,
-        workspace,
-        mode,
-        bounds,
-        limits,
-        origins,
-        retries,
-        telemetry,
-        fatal,
-        gatewayPort,
-        null,
-        null);
-  }
-
   /** The defaults, in a directory. */
   public static ServerConfig in(Path dataDirectory, FatalHandler fatal) {
     return new ServerConfig(
@@ -100,7 +69,9 @@ public record ServerConfig(
         RetryMemory.DEFAULT,
         Telemetry.DEFAULT,
         fatal,
-        0);
+        0,
+        null,
+        null);
   }
 
   public ServerConfig onPort(int other) {

@@ -60,7 +60,8 @@ final class DeliverySink implements AutoCloseable {
         "tickets@example.org",
         "",
         "",
-        "https://tickets.example.org");
+        "https://tickets.example.org",
+        null);
   }
 
   private void accept() {

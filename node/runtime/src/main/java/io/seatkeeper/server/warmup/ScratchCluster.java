@@ -175,12 +175,15 @@ final class ScratchCluster implements AutoCloseable {
     RateLimits real = shape.real().limits();
     return new RateLimits(
         Rate.UNLIMITED,
+        Rate.UNLIMITED,
+        Rate.UNLIMITED,
         generousIf(shape.has(Trait.RATE_LIMITS) || real.testAddress().isLimited()),
         generousIf(real.publicKey().isLimited()),
         generousIf(real.admission().isLimited()),
         real.proxies().equals(TrustedProxies.NONE)
             ? TrustedProxies.NONE
-            : TrustedProxies.of(List.of(ServerConfig.HOST)));
+            : TrustedProxies.of(List.of(ServerConfig.HOST)),
+        false);
   }
 
   private static Rate generousIf(boolean limited) {

@@ -172,7 +172,9 @@ class ConfigurationTest {
     assertThat(configuration.limits())
         .isEqualTo(
             new RateLimits(
+                Rate.UNLIMITED,
                 new Rate(50, 100),
+                Rate.UNLIMITED,
                 new Rate(0, 100),
                 new Rate(0, 7),
                 new Rate(900, 1000),

@@ -52,7 +52,8 @@ class MailSectionTest {
                 "tickets@example.org",
                 "Example Theatre",
                 "office@example.org",
-                "https://tickets.example"));
+                "https://tickets.example",
+                null));
     assertThat(settings.toString()).doesNotContain("s3cret");
   }
 

@@ -99,7 +99,7 @@ class OverloadTest {
 
   @Test
   void shouldRefuseMoreRequestsThanItKeepsInMind() {
-    HttpBounds few = new HttpBounds(4, 1 << 20, 4, 30_000, 2000, 10, 0);
+    HttpBounds few = new HttpBounds(4, 1 << 20, 4, 30_000, 2000, 10, 0, HttpBounds.DEFAULT.idleMillis(), HttpBounds.DEFAULT.proxyIdleMillis());
     TestServer busy = stalled(few);
     List<CompletableFuture<Response>> asked =
         IntStream.range(0, CALLERS).mapToObj(caller -> change(busy, caller)).toList();
@@ -127,7 +127,7 @@ class OverloadTest {
   @Test
   void shouldServeOthersWhileACrowdWaitsForItsPlacesInLine() {
     int places = 8;
-    TestServer busy = stalled(new HttpBounds(places, 1 << 20, 4, 30_000, 2000, 10, 0));
+    TestServer busy = stalled(new HttpBounds(places, 1 << 20, 4, 30_000, 2000, 10, 0, HttpBounds.DEFAULT.idleMillis(), HttpBounds.DEFAULT.proxyIdleMillis()));
     List<CompletableFuture<Response>> asked = new ArrayList<>();
     for (int joined = 1; joined <= 2 * places; joined++) {
       asked.add(CompletableFuture.supplyAsync(() -> join(busy), threads));

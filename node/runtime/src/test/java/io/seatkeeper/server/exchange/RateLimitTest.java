@@ -35,7 +35,7 @@ class RateLimitTest {
   @TempDir Path directory;
 
   private static RateLimits limits(Rate live, Rate test, Rate key) {
-    return new RateLimits(live, test, key, Rate.UNLIMITED, TrustedProxies.NONE);
+    return new RateLimits(Rate.UNLIMITED, live, Rate.UNLIMITED, test, key, Rate.UNLIMITED, TrustedProxies.NONE, false);
   }
 
   private TestServer start(Mode mode, RateLimits limits) {
@@ -231,10 +231,13 @@ class RateLimitTest {
     RateLimits limits =
         new RateLimits(
             Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
             FEW,
             Rate.UNLIMITED,
             Rate.UNLIMITED,
-            TrustedProxies.of(List.of("127.0.0.1", "::1")));
+            TrustedProxies.of(List.of("127.0.0.1", "::1")),
+            false);
     try (TestServer server = start(Mode.TEST, limits)) {
       server.createEvent("show");
 
@@ -250,6 +253,8 @@ class RateLimitTest {
   void shouldHoldOnlyForBuyersWhomTheShopHasSignedWhereThatIsAsked() {
     RateLimits limits =
         new RateLimits(
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
             Rate.UNLIMITED,
             Rate.UNLIMITED,
             Rate.UNLIMITED,
@@ -271,7 +276,7 @@ class RateLimitTest {
   void shouldAdmitSoManyPurchasesAndFinishWhatWasBegun() {
     RateLimits limits =
         new RateLimits(
-            Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, new Rate(1, 2), TrustedProxies.NONE);
+            Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, new Rate(1, 2), TrustedProxies.NONE, false);
     try (TestServer server = start(Mode.TEST, limits).withoutRetries()) {
       server.createEvent("show");
       String token = (String) server.post("/v1/hold-tokens", "{}").json("holdToken");

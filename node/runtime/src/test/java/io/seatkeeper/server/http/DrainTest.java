@@ -34,7 +34,9 @@ class DrainTest {
             usual.bodyMillis(),
             usual.causalMillis(),
             usual.watchers(),
-            DRAIN_MILLIS);
+            DRAIN_MILLIS,
+            HttpBounds.DEFAULT.idleMillis(),
+            HttpBounds.DEFAULT.proxyIdleMillis());
     try (TestServer node =
         TestServer.start(TestServer.adjustableConfig(directory).withBounds(draining))) {
       assertThat(node.get("/health/ready").status()).isEqualTo(200);

@@ -63,7 +63,8 @@ public final class TestMailServer implements AutoCloseable {
         "tickets@example.org",
         "Bühne am Fluß, Kasse",
         "office@example.org",
-        pages);
+        pages,
+        null);
   }
 
   /** The same for a server that wants a token, which is in a file. */

@@ -118,10 +118,13 @@ class TimeAdvanceTest {
     RateLimits limits =
         new RateLimits(
             Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
             new Rate(1, burst),
             Rate.UNLIMITED,
             Rate.UNLIMITED,
-            TrustedProxies.NONE);
+            TrustedProxies.NONE,
+            false);
     try (TestServer server =
         TestServer.start(TestServer.adjustableConfig(directory).withLimits(limits))) {
       server.createEvent("gala");

@@ -117,11 +117,14 @@ final class SharedConnectionTest {
   private static RateLimits trustingEverybody() {
     RateLimits usual = RateLimits.DEFAULT;
     return new RateLimits(
+        Rate.UNLIMITED,
         usual.liveAddress(),
+        Rate.UNLIMITED,
         usual.testAddress(),
         usual.publicKey(),
         usual.admission(),
-        TrustedProxies.of(List.of("127.0.0.1")));
+        TrustedProxies.of(List.of("127.0.0.1")),
+        false);
   }
 
   private static Map<String, String> key() {

@@ -1,9 +1,7 @@
 package io.seatkeeper.server.mail;
 
-import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's settings for sending email.
@@ -26,20 +24,6 @@ public record MailSettings(
     String fromName,
     String replyTo,
     String pages,
-    @Nullable Path tokenFile) {
-  /** Creates settings with a password, or without a login. */
-  public MailSettings(
-      String host,
-      int port,
-      Security security,
-      String user,
-      String password,
-      String from,
-      String fromName,
-      String replyTo,
-      String pages) {
-    this(host, port, security, user, password, from, fromName, replyTo, pages, null);
-  }
 
   /** The mail submission port. */
   public static final int PORT = 587;

@@ -20,11 +20,6 @@ public record PaymentSettings(
     }
   }
 
-  /** The built-in providers with the default limits. */
-  public static PaymentSettings builtIn() {
-    return with(Providers.builtIn());
-  }
-
   /** The built-in providers with the default limits, using a node's time source. */
   public static PaymentSettings builtIn(TimeSource time) {
     return with(Providers.builtIn(time));

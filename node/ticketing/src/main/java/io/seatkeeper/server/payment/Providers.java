@@ -41,12 +41,7 @@ public final class Providers {
     this.live = live;
   }
 
-  /** The built-in test provider, and none for live workspaces. */
-  public static Providers builtIn() {
-    return new Providers(new TestProvider(), null);
-  }
-
-  /** Like {@link #builtIn()}, using a node's time source. */
+  /** The test provider for test workspaces, and none for live ones. */
   public static Providers builtIn(TimeSource time) {
     return new Providers(new TestProvider(time), null);
   }

@@ -28,13 +28,14 @@ final class CellLinks implements AutoCloseable {
     links.computeIfAbsent(node.address(), CellLinks::open);
     return new ClusterConfig(
         node.name(),
-        node.region(),
+        node.locality(),
         node.address(),
         BEHIND_LINK,
         node.seeds(),
         true,
         ClusterConfig.VOTERS,
         ClusterConfig.REPAIR_AFTER_MILLIS,
+        ClusterConfig.ELECTION_TIMEOUT_MILLIS,
         ClusterConfig.ELECTION_TIMEOUT_MILLIS,
         null);
   }

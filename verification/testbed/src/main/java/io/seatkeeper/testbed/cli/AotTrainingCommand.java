@@ -133,7 +133,9 @@ public final class AotTrainingCommand implements Callable<Integer> {
             RetryMemory.DEFAULT,
             Telemetry.DEFAULT,
             (stop, _) -> System.err.println(stop.line()),
-            gatewayPort));
+            gatewayPort,
+            null,
+            null));
   }
 
   private static GatewayServer startGateway(int nodePort, TlsFiles tls) throws IOException {

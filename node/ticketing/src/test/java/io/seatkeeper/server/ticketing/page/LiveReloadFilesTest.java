@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
@@ -38,7 +39,7 @@ class LiveReloadFilesTest {
           new NoShops(),
           EventListingSource.NONE,
           new PageTexts(),
-          new PageSalePolicy(Providers.builtIn(), false),
+          new PageSalePolicy(Providers.builtIn(TimeSource.SYSTEM), false),
           () -> false,
           () -> true,
           () -> PageTheme.NONE);

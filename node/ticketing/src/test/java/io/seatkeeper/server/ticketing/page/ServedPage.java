@@ -2,6 +2,7 @@ package io.seatkeeper.server.ticketing.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.seatkeeper.replication.time.TimeSource;
 import io.seatkeeper.server.exchange.AllowedOrigins;
 import io.seatkeeper.server.payment.PageSalePolicy;
 import io.seatkeeper.server.payment.Providers;
@@ -37,7 +38,7 @@ final class ServedPage implements AutoCloseable {
             new Shops(),
             EventListingSource.NONE,
             new PageTexts(),
-            new PageSalePolicy(Providers.builtIn(), false),
+            new PageSalePolicy(Providers.builtIn(TimeSource.SYSTEM), false),
             () -> false,
             () -> true,
             () -> PageTheme.NONE);

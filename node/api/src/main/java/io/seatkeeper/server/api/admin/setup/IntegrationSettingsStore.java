@@ -276,7 +276,8 @@ public final class IntegrationSettingsStore implements CertificateRenewer.Store 
         account.from(),
         orEmpty(account.fromName()),
         orEmpty(account.replyTo()),
-        pages);
+        pages,
+        null);
   }
 
   static String orEmpty(@Nullable String text) {

@@ -41,11 +41,14 @@ class GuessedCodeTest {
             TestServer.config(directory)
                 .withLimits(
                     new RateLimits(
+                        Rate.UNLIMITED,
                         limits.liveAddress(),
+                        Rate.UNLIMITED,
                         limits.testAddress(),
                         limits.publicKey(),
                         limits.admission(),
-                        TrustedProxies.of(List.of("127.0.0.1", "::1")))));
+                        TrustedProxies.of(List.of("127.0.0.1", "::1")),
+                        false)));
     TestShop.open(server, "guessed");
     Instant now = Instant.now();
     String schedule =

@@ -39,6 +39,8 @@ class SignedBuyersTest {
             Rate.UNLIMITED,
             Rate.UNLIMITED,
             Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
             TrustedProxies.NONE,
             true);
     server =

@@ -92,7 +92,8 @@ class EncryptedMailTest {
                     "tickets@example.org",
                     "",
                     "",
-                    "https://t.example"))) {
+                    "https://t.example",
+                    null))) {
       FutureTask<String> received = new FutureTask<>(() -> receive(server, security));
       Thread.ofPlatform().daemon().start(received);
 

@@ -45,11 +45,14 @@ class OutsiderMailTest {
     RateLimits usual = RateLimits.DEFAULT;
     RateLimits byAddress =
         new RateLimits(
+            Rate.UNLIMITED,
             usual.liveAddress(),
+            Rate.UNLIMITED,
             usual.testAddress(),
             usual.publicKey(),
             usual.admission(),
-            usual.proxies());
+            usual.proxies(),
+            false);
     server =
         TestServer.start(
             TestServer.adjustableConfig(directory)

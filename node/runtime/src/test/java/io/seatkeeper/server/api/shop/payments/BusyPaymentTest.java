@@ -90,6 +90,8 @@ class BusyPaymentTest {
         usual.bodyMillis(),
         usual.causalMillis(),
         usual.watchers(),
-        usual.drainMillis());
+        usual.drainMillis(),
+        HttpBounds.DEFAULT.idleMillis(),
+        HttpBounds.DEFAULT.proxyIdleMillis());
   }
 }
