@@ -1,5 +1,37 @@
 package io.seatkeeper.core.version;
 
+import static io.seatkeeper.core.version.VersionedFeature.ARCHIVE;
+import static io.seatkeeper.core.version.VersionedFeature.CELL_MOVES;
+import static io.seatkeeper.core.version.VersionedFeature.CHART_CHANGES;
+import static io.seatkeeper.core.version.VersionedFeature.CORRECTING;
+import static io.seatkeeper.core.version.VersionedFeature.DOCUMENTS;
+import static io.seatkeeper.core.version.VersionedFeature.DOCUMENT_RESERVE;
+import static io.seatkeeper.core.version.VersionedFeature.FAIR_WAITING;
+import static io.seatkeeper.core.version.VersionedFeature.KEYS;
+import static io.seatkeeper.core.version.VersionedFeature.LONE_SEATS;
+import static io.seatkeeper.core.version.VersionedFeature.ORDER_ANNOTATIONS;
+import static io.seatkeeper.core.version.VersionedFeature.ORDER_LEDGERS;
+import static io.seatkeeper.core.version.VersionedFeature.ORDER_REISSUES;
+import static io.seatkeeper.core.version.VersionedFeature.ORDER_SOURCES;
+import static io.seatkeeper.core.version.VersionedFeature.PAYMENT_ATTEMPTS;
+import static io.seatkeeper.core.version.VersionedFeature.PRICE_TIERS;
+import static io.seatkeeper.core.version.VersionedFeature.PURCHASES;
+import static io.seatkeeper.core.version.VersionedFeature.RESALE;
+import static io.seatkeeper.core.version.VersionedFeature.RESERVATION_EXTENSIONS;
+import static io.seatkeeper.core.version.VersionedFeature.RESTORED_ALLOCATIONS;
+import static io.seatkeeper.core.version.VersionedFeature.RESTORING;
+import static io.seatkeeper.core.version.VersionedFeature.RETURN_CLAIMS;
+import static io.seatkeeper.core.version.VersionedFeature.ROLES;
+import static io.seatkeeper.core.version.VersionedFeature.SAFE_CHANGES;
+import static io.seatkeeper.core.version.VersionedFeature.SELLING;
+import static io.seatkeeper.core.version.VersionedFeature.SHOP_NOTES;
+import static io.seatkeeper.core.version.VersionedFeature.SOFT_DELETION;
+import static io.seatkeeper.core.version.VersionedFeature.STATUS_BATCHES;
+import static io.seatkeeper.core.version.VersionedFeature.STOPPING;
+import static io.seatkeeper.core.version.VersionedFeature.TICKET_HOLDERS;
+import static io.seatkeeper.core.version.VersionedFeature.TOKEN_DEADLINES;
+import static io.seatkeeper.core.version.VersionedFeature.WAITING_ROOMS;
+
 import io.seatkeeper.core.command.ArchiveCommand;
 import io.seatkeeper.core.command.Caller;
 import io.seatkeeper.core.command.ChannelAccess;
@@ -83,30 +115,8 @@ import java.util.List;
  * <p>Every record is deconstructed, so a command or field cannot be added without handling it here.
  */
 public final class MinimumCommandVersion {
-  private static final int FIRST = 1;
-  private static final int THIRD = 3;
-  private static final int FOURTH = 4;
-  private static final int FIFTH = 5;
-  private static final int SEVENTH = 7;
-  private static final int EIGHTH = 8;
-  private static final int NINTH = 9;
-  private static final int TENTH = 10;
-  private static final int ELEVENTH = 11;
-  private static final int THIRTEENTH = 13;
-  private static final int FOURTEENTH = 14;
-  private static final int SEVENTEENTH = 17;
-  private static final int EIGHTEENTH = 18;
-  private static final int NINETEENTH = 19;
-  private static final int TWENTIETH = 20;
-  private static final int TWENTY_FIRST = 21;
-  private static final int TWENTY_SECOND = 22;
-  private static final int TWENTY_FOURTH = 24;
-  private static final int TWENTY_SIXTH = 26;
-  private static final int TWENTY_EIGHTH = 28;
-  private static final int TWENTY_NINTH = 29;
-  private static final int THIRTIETH = 30;
-  private static final int THIRTY_FIRST = 31;
-  private static final int THIRTY_SECOND = 32;
+  /** The version of the commands that every build reads. */
+  private static final int ORIGINAL = 1;
 
   private MinimumCommandVersion() {}
 
@@ -127,50 +137,50 @@ public final class MinimumCommandVersion {
 
   private static int ofCatalogue(Command.CatalogueCommand command) {
     return switch (command) {
-      case CreateWorkspace(_, _, _, _, _) -> FIRST;
-      case StoreChartChunk(_, _, _, _, _, _) -> FIRST;
-      case CopyChartChunk(_, _, _, _, _, _, _) -> FIRST;
-      case AddKey(_, _, _, _, KeyRole role) -> role == KeyRole.OWNER ? FOURTH : NINTH;
-      case RevokeKey(_, _) -> FOURTH;
-      case StorePaper(_, _, _, _) -> EIGHTH;
-      case RemovePaper(_, _, _) -> EIGHTH;
-      case Command.RenamePaper(_, _, _, _) -> EIGHTEENTH;
-      case Command.CopyPaper(_, _, _, _, _) -> TWENTY_SIXTH;
-      case Command.RemoveChartVersion(_, _, _) -> NINETEENTH;
+      case CreateWorkspace(_, _, _, _, _) -> ORIGINAL;
+      case StoreChartChunk(_, _, _, _, _, _) -> ORIGINAL;
+      case CopyChartChunk(_, _, _, _, _, _, _) -> ORIGINAL;
+      case AddKey(_, _, _, _, KeyRole role) -> role == KeyRole.OWNER ? KEYS.sinceVersion() : ROLES.sinceVersion();
+      case RevokeKey(_, _) -> KEYS.sinceVersion();
+      case StorePaper(_, _, _, _) -> DOCUMENTS.sinceVersion();
+      case RemovePaper(_, _, _) -> DOCUMENTS.sinceVersion();
+      case Command.RenamePaper(_, _, _, _) -> DOCUMENT_RESERVE.sinceVersion();
+      case Command.CopyPaper(_, _, _, _, _) -> CELL_MOVES.sinceVersion();
+      case Command.RemoveChartVersion(_, _, _) -> ARCHIVE.sinceVersion();
     };
   }
 
   private static int ofEvent(Command.EventCommand command) {
     return switch (command) {
       case CreateEvent(_, _, _, _, _, EventSettings settings, boolean draft) ->
-          Math.max(ofSettings(settings), draft ? THIRD : FIRST);
+          Math.max(ofSettings(settings), draft ? SELLING.sinceVersion() : ORIGINAL);
       case UpdateEvent(_, _, SettingsChange change) -> ofChange(change);
-      case DeleteEvent(_, boolean over) -> over ? FIFTH : FIRST;
-      case BringEventBack(_) -> ELEVENTH;
-      case ForgetEvent(_) -> ELEVENTH;
-      case UpdateObjects(_, _) -> FIRST;
-      case SetPrices(_, Prices prices) -> prices.hasTiers() ? TWENTIETH : THIRD;
-      case ScheduleSale(_, _) -> THIRD;
-      case SetSaleState(_, _) -> THIRD;
-      case StopSale(_) -> FIFTH;
-      case Command.SetSaleEnded(_, _) -> THIRTY_SECOND;
-      case ChangeChart(_, _) -> EIGHTH;
+      case DeleteEvent(_, boolean over) -> over ? ORDER_LEDGERS.sinceVersion() : ORIGINAL;
+      case BringEventBack(_) -> SOFT_DELETION.sinceVersion();
+      case ForgetEvent(_) -> SOFT_DELETION.sinceVersion();
+      case UpdateObjects(_, _) -> ORIGINAL;
+      case SetPrices(_, Prices prices) -> prices.hasTiers() ? PRICE_TIERS.sinceVersion() : SELLING.sinceVersion();
+      case ScheduleSale(_, _) -> SELLING.sinceVersion();
+      case SetSaleState(_, _) -> SELLING.sinceVersion();
+      case StopSale(_) -> STOPPING.sinceVersion();
+      case Command.SetSaleEnded(_, _) -> SAFE_CHANGES.sinceVersion();
+      case ChangeChart(_, _) -> CHART_CHANGES.sinceVersion();
     };
   }
 
   private static int ofSettings(EventSettings settings) {
     return switch (settings) {
-      case EventSettings(_, _, _, _, _, boolean refusesLoneSeats) when refusesLoneSeats -> FIFTH;
-      case EventSettings(_, _, _, _, _, _) -> settings.hasDefaultExtensions() ? FIRST : THIRD;
+      case EventSettings(_, _, _, _, _, boolean refusesLoneSeats) when refusesLoneSeats -> LONE_SEATS.sinceVersion();
+      case EventSettings(_, _, _, _, _, _) -> settings.hasDefaultExtensions() ? ORIGINAL : SELLING.sinceVersion();
     };
   }
 
   private static int ofChange(SettingsChange change) {
     return switch (change) {
       case SettingsChange(_, _, _, _, _, var refusesLoneSeats) when refusesLoneSeats != null ->
-          FIFTH;
+          LONE_SEATS.sinceVersion();
       case SettingsChange(_, _, _, var extensions, var extendedMillis, _) ->
-          extensions != null || extendedMillis != null ? THIRD : FIRST;
+          extensions != null || extendedMillis != null ? SELLING.sinceVersion() : ORIGINAL;
     };
   }
 
@@ -180,118 +190,118 @@ public final class MinimumCommandVersion {
       case HoldBestAvailable(_, _, _, _, _, _, _, _, _, _, ChannelAccess access) ->
           ofAccess(access);
       case BookObjects(_, _, _, _, ChannelAccess access) -> ofAccess(access);
-      case ReleaseObjects(_, _, _) -> FIRST;
-      case EndToken(_) -> FIRST;
-      case Command.SetTokenDeadline(_) -> TWENTY_FIRST;
-      case ExtendToken(_, _) -> THIRD;
-      case ChangeObjectStatus(_, _, _, _) -> FIRST;
+      case ReleaseObjects(_, _, _) -> ORIGINAL;
+      case EndToken(_) -> ORIGINAL;
+      case Command.SetTokenDeadline(_) -> TOKEN_DEADLINES.sinceVersion();
+      case ExtendToken(_, _) -> SELLING.sinceVersion();
+      case ChangeObjectStatus(_, _, _, _) -> ORIGINAL;
       case ChangePlaces(List<ObjectStatusStep> steps) ->
-          steps.stream().mapToInt(step -> ofAccess(step.access())).reduce(THIRTEENTH, Math::max);
+          steps.stream().mapToInt(step -> ofAccess(step.access())).reduce(STATUS_BATCHES.sinceVersion(), Math::max);
       case Command.RestoreBookings(_, _, _, List<Command.RestoredAllocation> allocations) ->
-          allocations.isEmpty() ? SEVENTEENTH : THIRTIETH;
+          allocations.isEmpty() ? RESTORING.sinceVersion() : RESTORED_ALLOCATIONS.sinceVersion();
     };
   }
 
   private static int ofAccess(ChannelAccess access) {
     return switch (access) {
       case ChannelAccess(_, _, Caller caller, boolean channelsOnly) ->
-          channelsOnly ? TWENTY_FIRST : caller instanceof Caller.Buyer ? THIRD : FIRST;
+          channelsOnly ? TOKEN_DEADLINES.sinceVersion() : caller instanceof Caller.Buyer ? SELLING.sinceVersion() : ORIGINAL;
     };
   }
 
   private static int ofOrder(OrderCommand command) {
     return switch (command) {
-      case OpenOrder open when !open.note().source().isEmpty() -> TWENTY_NINTH;
+      case OpenOrder open when !open.note().source().isEmpty() -> ORDER_SOURCES.sinceVersion();
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
-          withoutFees || !note.isNone() ? THIRTEENTH : code.isNone() ? THIRD : TENTH;
+          withoutFees || !note.isNone() ? SHOP_NOTES.sinceVersion() : code.isNone() ? SELLING.sinceVersion() : ORDER_ANNOTATIONS.sinceVersion();
       case OrderCommand.StartPurchase(var hold, var open, _) ->
-          Math.max(TWENTY_EIGHTH, Math.max(ofSale(hold), ofOrder(open)));
-      case ProlongOrder(_, _, _) -> TENTH;
+          Math.max(PURCHASES.sinceVersion(), Math.max(ofSale(hold), ofOrder(open)));
+      case ProlongOrder(_, _, _) -> ORDER_ANNOTATIONS.sinceVersion();
       case OrderCommand.ChangeTicket(_, _, var action, _, _, _, _, _) ->
           switch (action) {
-            case REISSUE, ERASE_RECIPIENT -> THIRTY_FIRST;
-            case NONE, OFFER_RETURN, WITHDRAW_RETURN, RESELL, TRANSFER -> TWENTY_SECOND;
-            case EXPIRE_RETURN, END_BY_RESALE, NUMBER -> TWENTY_FOURTH;
+            case REISSUE, ERASE_RECIPIENT -> ORDER_REISSUES.sinceVersion();
+            case NONE, OFFER_RETURN, WITHDRAW_RETURN, RESELL, TRANSFER -> RESALE.sinceVersion();
+            case EXPIRE_RETURN, END_BY_RESALE, NUMBER -> TICKET_HOLDERS.sinceVersion();
           };
-      case ExtendReservation(_, _, _, _) -> TWENTY_FIRST;
-      case RecordRefundFailure(_, _, _) -> TENTH;
-      case ConfirmOrder(_, _, _) -> THIRD;
-      case OrderCommand.RecordPaymentAttempt(_, _, _, _) -> TWENTY_NINTH;
-      case OrderCommand.ConfirmExpiredOrder(_, _, _) -> TWENTY_NINTH;
-      case OrderCommand.AdvanceOrderLink(_, _, _) -> THIRTY_FIRST;
-      case FailOrder(_, _) -> THIRD;
-      case CancelOrder(_, _) -> THIRD;
-      case VoidOrder(_, _) -> THIRD;
+      case ExtendReservation(_, _, _, _) -> RESERVATION_EXTENSIONS.sinceVersion();
+      case RecordRefundFailure(_, _, _) -> ORDER_ANNOTATIONS.sinceVersion();
+      case ConfirmOrder(_, _, _) -> SELLING.sinceVersion();
+      case OrderCommand.RecordPaymentAttempt(_, _, _, _) -> PAYMENT_ATTEMPTS.sinceVersion();
+      case OrderCommand.ConfirmExpiredOrder(_, _, _) -> PAYMENT_ATTEMPTS.sinceVersion();
+      case OrderCommand.AdvanceOrderLink(_, _, _) -> ORDER_REISSUES.sinceVersion();
+      case FailOrder(_, _) -> SELLING.sinceVersion();
+      case CancelOrder(_, _) -> SELLING.sinceVersion();
+      case VoidOrder(_, _) -> SELLING.sinceVersion();
       case RecordPayment(_, _, _, boolean evenSecond, long amount) ->
-          amount != 0 ? NINTH : evenSecond ? FIFTH : THIRD;
-      case CorrectOrder(_, _, _, _, _, _, _) -> NINTH;
+          amount != 0 ? CORRECTING.sinceVersion() : evenSecond ? ORDER_LEDGERS.sinceVersion() : SELLING.sinceVersion();
+      case CorrectOrder(_, _, _, _, _, _, _) -> CORRECTING.sinceVersion();
       case RecordRefund(_, _, _, String payment, long amount) ->
-          payment.isEmpty() && amount == 0 ? THIRD : FIFTH;
+          payment.isEmpty() && amount == 0 ? SELLING.sinceVersion() : ORDER_LEDGERS.sinceVersion();
     };
   }
 
   private static int ofRoom(RoomCommand command) {
     return switch (command) {
       case SetRoom(_, WaitingRoomSettings(_, _, _, _, _, _, _, String beacon)) ->
-          beacon.isEmpty() ? SEVENTH : FOURTEENTH;
-      case SetDoor(_, _) -> SEVENTH;
-      case LogSlips(_, _, _) -> SEVENTH;
-      case RecordSeed(_, _, _, var beaconValue) -> beaconValue.length() == 0 ? SEVENTH : FOURTEENTH;
-      case MoveDoor(_, _, _) -> SEVENTH;
-      case Enter(_, _, _, _) -> SEVENTH;
-      case LetIn(_, _) -> SEVENTH;
-      case AddTime(_, _) -> FOURTEENTH;
-      case CallMore(_, _) -> FOURTEENTH;
+          beacon.isEmpty() ? WAITING_ROOMS.sinceVersion() : FAIR_WAITING.sinceVersion();
+      case SetDoor(_, _) -> WAITING_ROOMS.sinceVersion();
+      case LogSlips(_, _, _) -> WAITING_ROOMS.sinceVersion();
+      case RecordSeed(_, _, _, var beaconValue) -> beaconValue.length() == 0 ? WAITING_ROOMS.sinceVersion() : FAIR_WAITING.sinceVersion();
+      case MoveDoor(_, _, _) -> WAITING_ROOMS.sinceVersion();
+      case Enter(_, _, _, _) -> WAITING_ROOMS.sinceVersion();
+      case LetIn(_, _) -> WAITING_ROOMS.sinceVersion();
+      case AddTime(_, _) -> FAIR_WAITING.sinceVersion();
+      case CallMore(_, _) -> FAIR_WAITING.sinceVersion();
     };
   }
 
   private static int ofWaitingList(WaitingListCommand command) {
     return switch (command) {
-      case WaitingListCommand.SetWaitingList(_, _) -> TWENTY_SECOND;
+      case WaitingListCommand.SetWaitingList(_, _) -> RESALE.sinceVersion();
       case WaitingListCommand.JoinWaitingList(_, _, WaitingListCommand.Demand(_, _, _), _, _) ->
-          TWENTY_SECOND;
-      case WaitingListCommand.LeaveWaitingList(_, _) -> TWENTY_SECOND;
-      case WaitingListCommand.StartOffer(_, _, _, _) -> TWENTY_SECOND;
-      case WaitingListCommand.SuspendOffer(_, _) -> TWENTY_FOURTH;
-      case WaitingListCommand.HideTicketTypes(_, _) -> TWENTY_FOURTH;
+          RESALE.sinceVersion();
+      case WaitingListCommand.LeaveWaitingList(_, _) -> RESALE.sinceVersion();
+      case WaitingListCommand.StartOffer(_, _, _, _) -> RESALE.sinceVersion();
+      case WaitingListCommand.SuspendOffer(_, _) -> RETURN_CLAIMS.sinceVersion();
+      case WaitingListCommand.HideTicketTypes(_, _) -> RETURN_CLAIMS.sinceVersion();
     };
   }
 
   private static int ofShard(Command.ShardCommand command) {
     return switch (command) {
-      case Tick() -> FIRST;
-      case Checkpoint(_, _) -> FIRST;
-      case SwitchBehaviour(_) -> FIRST;
-      case ConfigureShard(_, _) -> FIRST;
-      case NumberEvents(_, _) -> FIRST;
-      case Command.StartReceiptSeries(_) -> SEVENTEENTH;
+      case Tick() -> ORIGINAL;
+      case Checkpoint(_, _) -> ORIGINAL;
+      case SwitchBehaviour(_) -> ORIGINAL;
+      case ConfigureShard(_, _) -> ORIGINAL;
+      case NumberEvents(_, _) -> ORIGINAL;
+      case Command.StartReceiptSeries(_) -> RESTORING.sinceVersion();
     };
   }
 
   private static int ofPlacement(Command.PlacementCommand command) {
     return switch (command) {
-      case PlaceGroup(_, _) -> FIRST;
-      case BeginMove(_, _) -> FIRST;
-      case FinishMove(_, _) -> FIRST;
-      case AbandonMove(_, _) -> FIRST;
-      case Command.UpdatePlacement(_, _, _) -> TWENTY_SIXTH;
+      case PlaceGroup(_, _) -> ORIGINAL;
+      case BeginMove(_, _) -> ORIGINAL;
+      case FinishMove(_, _) -> ORIGINAL;
+      case AbandonMove(_, _) -> ORIGINAL;
+      case Command.UpdatePlacement(_, _, _) -> CELL_MOVES.sinceVersion();
     };
   }
 
   private static int ofGroup(Command.GroupCommand command) {
     return switch (command) {
-      case FreezeGroup(_, _, _) -> FIRST;
-      case UnfreezeGroup(_, _) -> FIRST;
-      case ActivateGroupChunk(_, _, _, _, _, _, _) -> FIRST;
-      case ForgetGroup(_, _) -> FIRST;
+      case FreezeGroup(_, _, _) -> ORIGINAL;
+      case UnfreezeGroup(_, _) -> ORIGINAL;
+      case ActivateGroupChunk(_, _, _, _, _, _, _) -> ORIGINAL;
+      case ForgetGroup(_, _) -> ORIGINAL;
     };
   }
 
   private static int ofArchive(ArchiveCommand command) {
     return switch (command) {
-      case ArchiveCommand.ArchiveGroup(_, _) -> NINETEENTH;
-      case ArchiveCommand.ArchiveDocuments(_, _, _, _) -> NINETEENTH;
-      case ArchiveCommand.UnarchiveChunk(_, _, _, _, _, _) -> NINETEENTH;
+      case ArchiveCommand.ArchiveGroup(_, _) -> ARCHIVE.sinceVersion();
+      case ArchiveCommand.ArchiveDocuments(_, _, _, _) -> ARCHIVE.sinceVersion();
+      case ArchiveCommand.UnarchiveChunk(_, _, _, _, _, _) -> ARCHIVE.sinceVersion();
     };
   }
 }

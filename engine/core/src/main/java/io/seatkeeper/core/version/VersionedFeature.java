@@ -30,6 +30,9 @@ public enum VersionedFeature {
   /** A held object that was blocked or taken off sale cannot be ordered. */
   WITHDRAWING(5),
 
+  /** An event can reject selections that leave a lone seat. */
+  LONE_SEATS(5),
+
   /** A sale can be stopped for the organiser, too. */
   STOPPING(5),
 

@@ -132,7 +132,7 @@ record LogBackupFolder(Path root, Path path) {
     DurableFiles.rename(aside, inventoryFile());
   }
 
-  /** The listed names; none in a backup of an earlier release. */
+  /** The listed names; none in a backup of {@code c1721f29} or {@code 566d684f}. */
   List<String> readInventory() throws IOException {
     List<String> names = new ArrayList<>();
     if (Files.exists(inventoryFile())) {

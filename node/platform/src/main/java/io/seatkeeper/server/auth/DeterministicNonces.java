@@ -40,7 +40,7 @@ final class DeterministicNonces implements DSAKCalculator {
     blocks = 0;
   }
 
-  /** The seed is little-endian, as in the JDK, which signed the tickets of earlier releases. */
+  /** The seed is little-endian, as in the JDK, which signed tickets up to {@code c1721f29}. */
   @Override
   public BigInteger nextK() {
     byte[] seed = Arrays.copyOf(Arrays.concatenate(nextHmacBlock(), nextHmacBlock()), SEED_BYTES);

@@ -23,17 +23,13 @@ import java.util.List;
  * <p>Format, in base64url: the signed bytes, then a 16-byte signature. The signed bytes are version
  * 2, expiry in Unix seconds (4 bytes), the fingerprint of the issuing key (8), then workspace,
  * entrance and each event's key, each prefixed with a one-byte length, and after each event's key
- * its series (4). Version 1, from earlier builds, has neither fingerprint nor series.
+ * its series (4). {@link LegacyScannerToken} reads version 1.
  */
 public final class ScannerTokenSigner {
   public static final int MAX_CHARACTERS = 2200;
 
   private static final int SIGNATURE_BYTES = 16;
   private static final byte VERSION = 2;
-  private static final byte LEGACY_VERSION = 1;
-
-  /** The issuer of version 1 tokens, and of those issued with an unlisted key. */
-  private static final long NO_ISSUER = 0;
 
   /** Hold tokens, signed with the same secret, begin with another byte. */
   private static final byte[] PURPOSE = "door-pass ".getBytes(US_ASCII);
@@ -85,19 +81,21 @@ public final class ScannerTokenSigner {
   public static ScannerToken parseUnverified(String text) {
     byte[] signed = decode(text);
     int length = signed.length - SIGNATURE_BYTES;
-    if (length < 1 || (signed[0] != VERSION && signed[0] != LEGACY_VERSION)) {
+    if (length < 1 || (signed[0] != VERSION && signed[0] != LegacyScannerToken.VERSION)) {
       throw invalidToken();
     }
-    boolean marked = signed[0] == VERSION;
     try {
       ByteBuffer content = ByteBuffer.wrap(signed, 1, length - 1);
       Instant until = Instant.ofEpochSecond(Integer.toUnsignedLong(content.getInt()));
-      long issuer = marked ? content.getLong() : NO_ISSUER;
+      if (signed[0] == LegacyScannerToken.VERSION) {
+        return LegacyScannerToken.read(text, until, content);
+      }
+      long issuer = content.getLong();
       String workspace = readString(content);
       String entrance = readString(content);
       List<EventAccess> accesses = new ArrayList<>();
       while (content.hasRemaining()) {
-        accesses.add(new EventAccess(readString(content), marked ? content.getInt() : 0));
+        accesses.add(new EventAccess(readString(content), content.getInt()));
       }
       return new ScannerToken(text, workspace, issuer, accesses, entrance, until);
     } catch (BufferUnderflowException e) {
@@ -154,7 +152,7 @@ public final class ScannerTokenSigner {
     }
   }
 
-  private static String readString(ByteBuffer fields) {
+  static String readString(ByteBuffer fields) {
     byte[] bytes = new byte[fields.get() & 0xFF];
     fields.get(bytes);
     return new String(bytes, UTF_8);

@@ -37,7 +37,7 @@ public final class PromoCodeHolderStore {
    * @param event the key of the list's event; null if an earlier release stored them
    */
   @io.avaje.jsonb.Json
-  record Holders(Map<String, String> names, @Nullable String event) {}
+  public record Holders(Map<String, String> names, @Nullable String event) {}
 
   public PromoCodeHolderStore(PersonalDataStore personalData) {
     this.personalData = personalData;
@@ -84,23 +84,6 @@ public final class PromoCodeHolderStore {
     for (PersonalDataRecord record : before) {
       if (!kept.contains(record.key())) {
         personalData.erase(workspace, KIND, record.key());
-      }
-    }
-  }
-
-  /** Adds the group to keys that an earlier release has written. */
-  public void assignGroup(String workspace, String group, String list) throws InterruptedException {
-    for (PersonalDataRecord record : personalData.records(workspace, KIND, list + "/")) {
-      if (KIND.group().of(record.key(), record.bytes()) == null) {
-        personalData.apply(
-            List.of(
-                KIND.erase(workspace, record.key(), record.revision()),
-                KIND.put(
-                    workspace,
-                    record.key() + "/" + group,
-                    PersonalDataChange.ANY_REVISION,
-                    record.endsWallMillis(),
-                    KIND.parse(record))));
       }
     }
   }

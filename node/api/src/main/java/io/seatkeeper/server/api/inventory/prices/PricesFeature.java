@@ -31,9 +31,8 @@ public final class PricesFeature extends ApiFeature {
                 new PromoCodeHolderStore(context.personalData()))
             .routes());
     addMoveParticipant(
-        new MovingCodeHolders(
-            context.stores().of(PromoCodeStore.KIND),
-            new PromoCodeHolderStore(context.personalData())));
+        new LegacyCodeHolderBackfill(
+            context.stores().of(PromoCodeStore.KIND), context.personalData()));
   }
 
   public PriceEndpoints prices() {

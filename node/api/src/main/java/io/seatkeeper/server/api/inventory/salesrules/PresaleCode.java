@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
  * A presale code as entered. Only its hash is passed on.
  *
  * @param hash SHA-256 of the normalised code, hexadecimal; empty for no code
- * @param legacyHash the hash stored by older builds, which only stripped and upper-cased it
  */
-public record PresaleCode(String hash, String legacyHash) {
-  public static final PresaleCode NONE = new PresaleCode("", "");
+public record PresaleCode(String hash, LegacyPresaleHash legacy) {
+  public static final PresaleCode NONE = new PresaleCode("", new LegacyPresaleHash(""));
 
   /**
    * The code that a request gives.
@@ -44,7 +43,7 @@ public record PresaleCode(String hash, String legacyHash) {
               + SaleRequests.MAX_CODE
               + " characters, not counting surrounding spaces.");
     }
-    return new PresaleCode(sha256(seen), sha256(plain));
+    return new PresaleCode(sha256(seen), LegacyPresaleHash.of(typed));
   }
 
   public boolean isGiven() {
@@ -52,24 +51,16 @@ public record PresaleCode(String hash, String legacyHash) {
   }
 
   public boolean unlocks(PresaleWindow window) {
-    return window.codeHash().equals(hash) || window.codeHash().equals(legacyHash);
+    return window.codeHash().equals(hash) || legacy.unlocks(window);
   }
 
   /** Returns a buyer with whichever of the two hashes the events have stored. */
   Caller toCaller(List<EventMetadata> events) {
-    boolean earlier = !hash.equals(legacyHash) && events.stream().anyMatch(this::hasLegacyHashIn);
-    return new Caller.Buyer(earlier ? legacyHash : hash);
+    boolean isLegacy = !hash.equals(legacy.hash()) && events.stream().anyMatch(legacy::isStoredIn);
+    return new Caller.Buyer(isLegacy ? legacy.hash() : hash);
   }
 
-  private boolean hasLegacyHashIn(EventMetadata metadata) {
-    return metadata.readOr(
-        false,
-        (_, seen) ->
-            seen.sale().schedule().presales().stream()
-                .anyMatch(window -> window.codeHash().equals(legacyHash)));
-  }
-
-  private static String sha256(String text) {
+  static String sha256(String text) {
     return HexFormat.of().formatHex(WorkspaceKeys.sha256().digest(text.getBytes(UTF_8)));
   }
 }

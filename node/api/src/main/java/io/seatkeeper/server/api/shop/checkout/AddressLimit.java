@@ -12,8 +12,6 @@ import io.seatkeeper.server.api.shop.orders.BuyerRetentionPolicy;
 import io.seatkeeper.server.api.shop.orders.OrderOperations;
 import io.seatkeeper.server.api.shop.orders.OrderService;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.cell.MoveParticipant;
-import io.seatkeeper.server.cell.MovingGroup;
 import io.seatkeeper.server.json.Json;
 import io.seatkeeper.server.lifecycle.Location;
 import io.seatkeeper.server.lifecycle.OnGoLive;
@@ -39,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * the next numbered record of its address in the personal data log. Of two concurrent orders only
  * one gets a number; the other counts again. Whether an order still counts is read from the engine.
  */
-public final class AddressLimit implements MoveParticipant {
+public final class AddressLimit {
 
   public static final PersonalDataKind<Purchase> KIND =
       new PersonalDataKind<>(
@@ -289,31 +287,5 @@ public final class AddressLimit implements MoveParticipant {
                     orders.findOrNull(record.workspace(), event.key, orderReference(record))))
         .mapToInt(found -> event.quantityIn(found.order()))
         .sum();
-  }
-
-  /** Adds the group to records that an earlier release has written. */
-  @Override
-  public void prepareMove(MovingGroup group) throws InterruptedException {
-    List<OrderView> its = group.shard().read(view -> view.indexes().ordersOfGroup(group.name()));
-    Set<String> references = its.stream().map(OrderView::reference).collect(Collectors.toSet());
-    List<PersonalDataChange> changes = new ArrayList<>();
-    for (String workspace : group.workspaces()) {
-      for (PersonalDataRecord record : personalData.scan(workspace, KIND, "")) {
-        Purchase purchase = KIND.parse(record);
-        if (purchase.group == null && references.contains(purchase.reference)) {
-          changes.add(
-              KIND.put(
-                  workspace,
-                  record.key(),
-                  record.revision(),
-                  record.endsWallMillis(),
-                  new Purchase(purchase.mail, purchase.reference, group.name())));
-        }
-      }
-    }
-    for (List<PersonalDataChange> batch :
-        changes.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
-      personalData.apply(batch);
-    }
   }
 }

@@ -35,7 +35,7 @@ public final class CheckoutFeature extends ApiFeature {
     PersonalDataStore personalData = context.personalData();
     checkoutForm = new CheckoutForm(checkoutSettings, sellers, context.time());
     AddressLimit addressLimit = new AddressLimit(orders, personalData, retention);
-    addMoveParticipant(addressLimit);
+    addMoveParticipant(new LegacyPurchaseBackfill(personalData));
     checkoutGuard = new CheckoutGuard(checkoutSettings, sellers, personalData, addressLimit);
     consents =
         new MarketingConsents(

@@ -119,7 +119,7 @@ public final class PaymentsFeature extends ApiFeature {
     onStart(unpaid::start);
     onClose(unpaid::close);
     LaterSales laterSales = context.restores().laterSales();
-    schedule(new LostDisputeBackfill(context.catalogue(), disputes, handler, laterSales)::start);
+    schedule(new LegacyDisputeBackfill(context.catalogue(), disputes, handler, laterSales)::start);
     PendingSaleFilter pendingSales = new PendingSaleFilter(laterSales, context.time());
     AutomaticRefunds refunds =
         new AutomaticRefunds(context.shards(), payments, pendingSales, context.time());

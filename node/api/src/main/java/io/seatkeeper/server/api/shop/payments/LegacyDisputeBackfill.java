@@ -10,11 +10,11 @@ import io.seatkeeper.server.payment.PaymentNews;
 import io.seatkeeper.server.scheduling.PeriodicTask;
 
 /**
- * Reapplies lost disputes to their orders, because an earlier release stored the disputes but left
- * the refunds due. Runs when a node becomes the catalogue's leader, and until a restore's later
- * sales are decided, because their orders are skipped meanwhile.
+ * Reapplies lost disputes to their orders, because release {@code d66dcf37} stored the disputes but
+ * left the refunds due. Runs when a node becomes the catalogue's leader, and until a restore's
+ * later sales are decided, because their orders are skipped meanwhile.
  */
-public final class LostDisputeBackfill {
+public final class LegacyDisputeBackfill {
   private static final long INTERVAL_MILLIS = 5000;
 
   private final Shard catalogue;
@@ -23,7 +23,7 @@ public final class LostDisputeBackfill {
   private final LaterSales laterSales;
   private boolean done;
 
-  public LostDisputeBackfill(
+  public LegacyDisputeBackfill(
       Shard catalogue, DisputeStore store, PaymentNews news, LaterSales laterSales) {
     this.catalogue = catalogue;
     this.store = store;
