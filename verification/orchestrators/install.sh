@@ -45,9 +45,12 @@ if [[ ! -x $TOOLS/conda/bin/nomad ]]; then
     kubernetes-server=1.34.3 kubernetes-client=1.34.3 kubernetes-helm=4.2.0 etcd=3.4.16 coredns=1.8.4 docker-compose
 fi
 
-if [[ ! -d $TOOLS/previous ]]; then
+previous=19c300ae
+if [[ ! -f $TOOLS/previous/$previous ]]; then
+  rm -rf "$TOOLS/previous" "$TOOLS/previous.new"
   mkdir -p "$TOOLS/previous.new"
-  git -C "$repository" archive c1721f29 | tar -x -C "$TOOLS/previous.new"
+  git -C "$repository" archive "$previous" | tar -x -C "$TOOLS/previous.new"
   (cd "$TOOLS/previous.new" && mvn -B -q package -Dmaven.test.skip=true -P'!with-java' -pl distribution -am)
+  touch "$TOOLS/previous.new/$previous"
   mv "$TOOLS/previous.new" "$TOOLS/previous"
 fi

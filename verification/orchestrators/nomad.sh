@@ -44,7 +44,7 @@ install_jobs() {
   manual_text nomad-variables >seatkeeper.env
   set_variable image "seatkeeper:$1"
   set_variable open_files "$(ulimit -Hn)"
-  manual nomad-install "s,deploy/nomad,$2,; ${3:-}"
+  manual nomad-install "s,deploy/nomad,$2,"
   run_gateways "s,deploy/nomad,$2,"
   start_buyers "nomad:seatkeeper$(! $gateways || echo -gateway)"
 }
@@ -117,11 +117,9 @@ step_uninstall() {
   nomad job stop -purge -detach seatkeeper
 }
 
-# From the previous release's jobs and image. Those have no variable for the limit on open files, and another configuration path.
+# From the previous release's jobs and image.
 step_upgrade() {
-  mkdir previous
-  for job in "$TOOLS"/previous/deploy/nomad/*.hcl; do sed "s/131072/$(ulimit -Hn)/g" "$job" >"previous/${job##*/}"; done
-  install_jobs previous previous 's,/etc/seatkeeper/,/local/,'
+  install_jobs previous "$TOOLS/previous/deploy/nomad"
   begin
   set_variable image seatkeeper:current
   manual nomad-upgrade

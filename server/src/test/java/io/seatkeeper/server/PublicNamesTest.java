@@ -31,7 +31,8 @@ import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * Holds the names that other people's programs and data depend on to the lists in {@code
- * src/test/resources/public-names}. A list only grows.
+ * src/test/resources/public-names}. A name leaves a list only as {@code
+ * docs/developers/compatibility.md} allows.
  */
 class PublicNamesTest {
   private static final Path ROOT = Repository.root();
