@@ -39,7 +39,7 @@ set_variable() { echo "export NOMAD_VAR_$1=$2" >>seatkeeper.env; }
 
 run_gateways() { ! $gateways || manual nomad-gateways "${1:-}"; }
 
-# install_jobs IMAGE-TAG JOBS-FOLDER [SED-EXPRESSION]
+# install_jobs IMAGE-TAG JOBS-FOLDER
 install_jobs() {
   manual_text nomad-variables >seatkeeper.env
   set_variable image "seatkeeper:$1"
