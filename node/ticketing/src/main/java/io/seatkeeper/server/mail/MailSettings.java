@@ -1,7 +1,9 @@
 package io.seatkeeper.server.mail;
 
+import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's settings for sending email.
@@ -24,7 +26,7 @@ public record MailSettings(
     String fromName,
     String replyTo,
     String pages,
-
+    @Nullable Path tokenFile) {
   /** The mail submission port. */
   public static final int PORT = 587;
 
