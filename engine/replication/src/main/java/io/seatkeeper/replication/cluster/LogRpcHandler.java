@@ -2,7 +2,7 @@ package io.seatkeeper.replication.cluster;
 
 import io.seatkeeper.core.log.StateMachineProgressView;
 import io.seatkeeper.core.state.ShardView;
-import io.seatkeeper.replication.NodeBuildInfo;
+import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.batch.ForwardMessage;
 import io.seatkeeper.replication.peer.PeerMethod;
 import io.seatkeeper.replication.peer.PeerReader;
@@ -67,7 +67,7 @@ record LogRpcHandler(
           // The founder sets a new cell's feature version only while it is the sole member.
           if (identity.cell() != Cell.PRIMARY
               && group.equals(DataDirectory.MAIN)
-              && needed < NodeBuildInfo.MINIMUM_VERSION) {
+              && !VersionedFeature.CELLS.isEnabledAt(needed)) {
             throw new PeerRefusedException("The cell's first node is still starting.");
           }
           if (knows < needed) {
