@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.seatkeeper.core.command.Command.SwitchBehaviour;
 import io.seatkeeper.core.command.Request;
-import io.seatkeeper.core.version.VersionedFeature;
 import io.seatkeeper.replication.cluster.ClusterAdminClient;
 import io.seatkeeper.replication.cluster.ClusterParticipant;
 import io.seatkeeper.replication.cluster.ClusterSetup;
@@ -14,6 +13,7 @@ import io.seatkeeper.replication.cluster.PeerStatus;
 import io.seatkeeper.replication.node.Node;
 import io.seatkeeper.replication.placement.FailureDomain;
 import io.seatkeeper.replication.placement.FaultTolerance;
+import io.seatkeeper.replication.placement.Locality;
 import io.seatkeeper.replication.placement.PlacementStep;
 import io.seatkeeper.replication.time.AdjustableTime;
 import java.io.IOException;
@@ -48,7 +48,7 @@ final class VoterPlacementTest {
   private Cluster inRegions(int shards, String... regions) {
     return new Cluster(root, regions.length, shards)
         .withTime(time)
-        .shaped((node, usual) -> usual.standing(regions[node], true));
+        .shaped((node, usual) -> usual.standing(new Locality(regions[node], ""), true));
   }
 
   private static ClusterParticipant participant(Node node) {
@@ -137,7 +137,7 @@ final class VoterPlacementTest {
       Hall.putOnSale(cluster.node(0), 10);
       Nodes.submit(
           cluster.node(0),
-          Request.unkeyed(new SwitchBehaviour(VersionedFeature.DOCUMENTS.sinceVersion())));
+          Request.unkeyed(new SwitchBehaviour(NodeBuildInfo.MINIMUM_VERSION)));
 
       awaitKnown(cluster, "main", 4);
       moveVote(cluster, "main", 1, 3);

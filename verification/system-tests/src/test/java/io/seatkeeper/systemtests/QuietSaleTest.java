@@ -3,6 +3,7 @@ package io.seatkeeper.systemtests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.server.exchange.HttpBounds;
+import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.http.TestServer;
@@ -60,11 +61,14 @@ final class QuietSaleTest {
                 .withBounds(USUAL.keeping(USUAL.idleMillis() / 100, USUAL.proxyIdleMillis() / 100))
                 .withLimits(
                     new RateLimits(
+                        Rate.UNLIMITED,
                         usual.liveAddress(),
+                        Rate.UNLIMITED,
                         usual.testAddress(),
                         usual.publicKey(),
                         usual.admission(),
-                        TrustedProxies.of(List.of("127.0.0.1")))));
+                        TrustedProxies.of(List.of("127.0.0.1")),
+                        false)));
   }
 
   @AfterEach

@@ -59,7 +59,7 @@ record LogRpcHandler(
     RaftPeer peer = RaftNode.peer(request.text(), request.text());
     removal.rejectIfRemoved(group, peer);
     boolean mayVote = request.bool();
-    int knows = request.hasMore() ? (int) request.number() : Integer.MAX_VALUE;
+    int knows = (int) request.number();
     membership.runExclusively(
         () -> {
           int needed =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.seatkeeper.replication.peer.FreePort;
 import io.seatkeeper.replication.tls.TlsFiles;
+import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.http.HttpsSettings;
@@ -117,11 +118,14 @@ final class SharedConnectionTest {
   private static RateLimits trustingEverybody() {
     RateLimits usual = RateLimits.DEFAULT;
     return new RateLimits(
+        Rate.UNLIMITED,
         usual.liveAddress(),
+        Rate.UNLIMITED,
         usual.testAddress(),
         usual.publicKey(),
         usual.admission(),
-        TrustedProxies.of(List.of("127.0.0.1")));
+        TrustedProxies.of(List.of("127.0.0.1")),
+        false);
   }
 
   private static Map<String, String> key() {

@@ -27,20 +27,6 @@ public record MailSettings(
     String replyTo,
     String pages,
     @Nullable Path tokenFile) {
-  /** Creates settings with a password, or without a login. */
-  public MailSettings(
-      String host,
-      int port,
-      Security security,
-      String user,
-      String password,
-      String from,
-      String fromName,
-      String replyTo,
-      String pages) {
-    this(host, port, security, user, password, from, fromName, replyTo, pages, null);
-  }
-
   /** The mail submission port. */
   public static final int PORT = 587;
 

@@ -43,7 +43,7 @@ public final class StaffFeature extends ApiFeature {
             context.time());
     addRoutes(
         new StaffEndpoints(
-                context.catalogue(), context.personalData(), context.time(), store, emails, keys)
+                context.personalData(), context.time(), store, emails, keys)
             .routes());
     addRoutes(
         new PasswordEndpoints(store, login, emails, context.time(), mails.mailGuard()).routes());

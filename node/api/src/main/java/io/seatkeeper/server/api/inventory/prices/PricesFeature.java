@@ -38,6 +38,9 @@ public final class PricesFeature extends ApiFeature {
                 providers,
                 new PromoCodeHolderStore(context.personalData()))
             .routes());
+    addMoveParticipant(
+        new LegacyCodeHolderBackfill(
+            context.stores().of(PromoCodeStore.KIND), context.personalData()));
   }
 
   public PriceEndpoints endpoints() {

@@ -34,9 +34,8 @@ public final class CheckoutFeature extends ApiFeature {
     settings = context.stores().of(CheckoutBodies.SETTINGS);
     PersonalDataStore personalData = context.personalData();
     checkoutForm = new CheckoutForm(settings, receipts.sellers(), context.time());
-    AddressLimit addressLimit =
-        new AddressLimit(orders.service(), personalData, orders.retention());
-    addMoveParticipant(addressLimit);
+    AddressLimit addressLimit = new AddressLimit(orders.service(), personalData, orders.retention());
+    addMoveParticipant(new LegacyPurchaseBackfill(personalData));
     checkoutGuard = new CheckoutGuard(settings, receipts.sellers(), personalData, addressLimit);
     consents =
         new MarketingConsents(
@@ -48,7 +47,8 @@ public final class CheckoutFeature extends ApiFeature {
             appearance.profiles(),
             texts.pageTexts());
     endpoints =
-        new CheckoutEndpoints(context.catalogue(), context.events(), context.time(), settings);
+        new CheckoutEndpoints(
+            context.events(), context.time(), settings);
     addRoutes(endpoints.routes());
     addRoutes(new ConsentEndpoints(consents, exportsOf(context)).routes());
     addRoutes(

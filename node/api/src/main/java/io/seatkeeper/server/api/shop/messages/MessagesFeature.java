@@ -20,7 +20,6 @@ public final class MessagesFeature extends ApiFeature {
             context.shards());
     addRoutes(
         new MessageEndpoints(
-                context.catalogue(),
                 context.mail(),
                 context.events(),
                 context.time(),

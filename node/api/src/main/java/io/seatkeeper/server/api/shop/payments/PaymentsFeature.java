@@ -117,7 +117,7 @@ public final class PaymentsFeature extends ApiFeature {
     onStart(unpaid::start);
     onClose(unpaid::close);
     schedule(
-        new LostDisputeBackfill(context.catalogue(), disputes, handler, context.decisions())
+        new LegacyDisputeBackfill(context.catalogue(), disputes, handler, context.decisions())
             ::start);
     PendingSaleFilter pendingSales = new PendingSaleFilter(context.decisions(), context.time());
     AutomaticRefunds refunds =

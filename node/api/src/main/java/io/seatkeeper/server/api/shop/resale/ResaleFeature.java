@@ -106,11 +106,7 @@ public final class ResaleFeature extends ApiFeature {
     mails.contactMails().addAudience(new WaitingFans(lists, contacts, context.time()));
     addRoutes(
         new ResaleSettingsEndpoints(
-                context.catalogue(),
-                context.mail(),
-                context.events(),
-                tickets.resalePolicy(),
-                lists)
+                context.mail(), context.events(), tickets.resalePolicy(), lists)
             .routes());
     addRoutes(
         new WaitingListEndpoints(

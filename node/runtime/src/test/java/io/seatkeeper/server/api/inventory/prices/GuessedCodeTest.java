@@ -3,6 +3,7 @@ package io.seatkeeper.server.api.inventory.prices;
 import static io.seatkeeper.server.http.TestShop.succeeded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.seatkeeper.server.exchange.Rate;
 import io.seatkeeper.server.exchange.RateLimits;
 import io.seatkeeper.server.exchange.TrustedProxies;
 import io.seatkeeper.server.http.TestServer;
@@ -41,11 +42,14 @@ class GuessedCodeTest {
             TestServer.config(directory)
                 .withLimits(
                     new RateLimits(
+                        Rate.UNLIMITED,
                         limits.liveAddress(),
+                        Rate.UNLIMITED,
                         limits.testAddress(),
                         limits.publicKey(),
                         limits.admission(),
-                        TrustedProxies.of(List.of("127.0.0.1", "::1")))));
+                        TrustedProxies.of(List.of("127.0.0.1", "::1")),
+                        false)));
     TestShop.open(server, "guessed");
     Instant now = Instant.now();
     String schedule =
