@@ -82,7 +82,7 @@ public final class DraftDrawingReader {
         places +=
             part.areas().stream()
                 .mapToDouble(Drawing.Area::capacity)
-                .filter(people -> people >= 1 && people <= DrawingImporter.MAX_AREA_CAPACITY)
+                .filter(people -> people >= 1 && people <= DrawingLimits.MAX_AREA_CAPACITY)
                 .mapToLong(people -> (long) people)
                 .sum();
       }

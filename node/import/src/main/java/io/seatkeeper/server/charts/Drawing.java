@@ -259,8 +259,8 @@ record Drawing(
 
     /** Whether it lies where things can be drawn. */
     boolean isDrawable() {
-      return Math.abs(x) <= DrawingImporter.MAX_COORDINATE
-          && Math.abs(y) <= DrawingImporter.MAX_COORDINATE;
+      return Math.abs(x) <= DrawingLimits.MAX_COORDINATE
+          && Math.abs(y) <= DrawingLimits.MAX_COORDINATE;
     }
   }
 
@@ -280,5 +280,20 @@ record Drawing(
               center.plus(reach),
               center.plus(new Position(-reach.x(), reach.y()))));
     }
+  }
+
+  /** The middle of the rectangle around some points. */
+  static Position boundingBoxCentre(List<Position> points) {
+    double left = Double.POSITIVE_INFINITY;
+    double upper = Double.POSITIVE_INFINITY;
+    double right = Double.NEGATIVE_INFINITY;
+    double lower = Double.NEGATIVE_INFINITY;
+    for (Position point : points) {
+      left = Math.min(left, point.x());
+      right = Math.max(right, point.x());
+      upper = Math.min(upper, point.y());
+      lower = Math.max(lower, point.y());
+    }
+    return new Position((left + right) / 2, (upper + lower) / 2);
   }
 }

@@ -101,7 +101,7 @@ final class DrawingCursor {
         throw new TooManyException(
             DrawingImporter.MAX_ELEMENTS
                 + " elements, "
-                + DrawingImporter.MAX_OBJECTS
+                + DrawingLimits.MAX_OBJECTS
                 + " of them objects");
       }
       reader.read();
@@ -134,7 +134,7 @@ final class DrawingCursor {
   /** Like {@link #text}, but truncates a long value without an error. */
   String truncatedText() throws IOException {
     String text = unboundedText();
-    return intern(text.substring(0, Math.min(text.length(), DrawingImporter.MAX_LABEL_LENGTH + 1)));
+    return intern(text.substring(0, Math.min(text.length(), DrawingLimits.MAX_LABEL_LENGTH + 1)));
   }
 
   /** Deduplicates a string and counts it towards the limit. */

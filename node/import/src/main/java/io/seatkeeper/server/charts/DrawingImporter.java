@@ -13,7 +13,6 @@ import io.seatkeeper.core.chart.Venue;
 import io.seatkeeper.server.cells.WrongFileDetector;
 import io.seatkeeper.server.charts.ImportResult.Failure;
 import io.seatkeeper.server.charts.ImportResult.Success;
-import io.seatkeeper.server.json.FieldLimits;
 import io.seatkeeper.server.json.JsonSyntaxHint;
 import io.seatkeeper.server.network.UploadLimits;
 import io.seatkeeper.server.sheets.BoundedStream;
@@ -37,20 +36,11 @@ public final class DrawingImporter {
   /** Enough for 200,000 seats with everything that editors write. */
   public static final int MAX_BYTES = UploadLimits.MAX_DRAWING_BYTES;
 
-  public static final int MAX_OBJECTS = 200_000;
 
-  /** The limit on listed errors. */
-  public static final int MAX_ERRORS = 1_000;
 
-  /** The maximum distance from the origin along each axis, in drawing units. */
-  public static final double MAX_COORDINATE = 1_000_000;
 
-  public static final int MAX_AREA_CAPACITY = 1_000_000;
 
-  /** The longest category key that a request for prices can carry. */
-  static final int MAX_KEY_LENGTH = FieldLimits.MAX_CHARACTERS;
 
-  public static final int MAX_LABEL_LENGTH = 200;
 
   /** The limit on array elements: objects and their containers. */
   static final int MAX_ELEMENTS = 500_000;
@@ -157,7 +147,7 @@ public final class DrawingImporter {
     }
     try (JsonParser parser = parser(json.open())) {
       parser.nextToken();
-      DrawingCursor cursor = new DrawingCursor(parser, errors, MAX_OBJECTS);
+      DrawingCursor cursor = new DrawingCursor(parser, errors, DrawingLimits.MAX_OBJECTS);
       Drawing drawing =
           switch (format) {
             case SEATKEEPER -> new NativeDrawingReader(cursor, errors).read();

@@ -159,7 +159,7 @@ final class DrawingObjectPositioner {
     }
     Position center = table.shape().center();
     if (Double.isNaN(center.x())) {
-      center = ShapeReader.boundingBoxCentre(table.chairs().stream().map(Seat::at).toList());
+      center = Drawing.boundingBoxCentre(table.chairs().stream().map(Seat::at).toList());
     }
     boolean accessible = table.chairs().stream().anyMatch(Seat::accessible);
     return positionShape(
@@ -201,7 +201,7 @@ final class DrawingObjectPositioner {
     String label = label(area, "area", part.prefix(), "");
     boolean sound =
         area.capacity() >= 1
-            && area.capacity() <= DrawingImporter.MAX_AREA_CAPACITY
+            && area.capacity() <= DrawingLimits.MAX_AREA_CAPACITY
             && area.capacity() == Math.rint(area.capacity());
     if (!sound) {
       errors.add(
@@ -211,7 +211,7 @@ final class DrawingObjectPositioner {
           "Area "
               + label
               + " has no usable capacity: give it a whole number from 1 to "
-              + DrawingImporter.MAX_AREA_CAPACITY
+              + DrawingLimits.MAX_AREA_CAPACITY
               + ".");
     }
     PositionedDrawingObject placed =
@@ -300,7 +300,7 @@ final class DrawingObjectPositioner {
   }
 
   private boolean validateLabel(LabelledObject thing, String what, String label) {
-    if (label.length() > DrawingImporter.MAX_LABEL_LENGTH
+    if (label.length() > DrawingLimits.MAX_LABEL_LENGTH
         || label.chars().anyMatch(Character::isISOControl)) {
       errors.add(
           thing.place(),
@@ -309,7 +309,7 @@ final class DrawingObjectPositioner {
           "The label of this "
               + what
               + " has control characters or more than "
-              + DrawingImporter.MAX_LABEL_LENGTH
+              + DrawingLimits.MAX_LABEL_LENGTH
               + " characters: choose a shorter, plain one.");
       return false;
     }
@@ -397,7 +397,7 @@ final class DrawingObjectPositioner {
         ImportError.Code.BAD_POSITION,
         nameOf(label)
             + " has no usable position: its coordinates must be numbers no farther than "
-            + (long) DrawingImporter.MAX_COORDINATE
+            + (long) DrawingLimits.MAX_COORDINATE
             + " from the origin.");
     return null;
   }

@@ -63,7 +63,7 @@ final class DrawingObjectReader {
           names.name(),
           ImportError.Code.BAD_POSITION,
           "This element has no usable position: give it an x and a y, no farther than "
-              + (long) DrawingImporter.MAX_COORDINATE
+              + (long) DrawingLimits.MAX_COORDINATE
               + " from the origin.");
       return;
     }
@@ -275,7 +275,7 @@ final class DrawingObjectReader {
 
   /** A point; one with a size is a line so high that the map writes letters of that size on it. */
   private Shape textShape() {
-    if (!(size > 0 && size < DrawingImporter.MAX_COORDINATE)) {
+    if (!(size > 0 && size < DrawingLimits.MAX_COORDINATE)) {
       return new Shape(geometry.position(), List.of());
     }
     Position half = new Position(0, size / LETTER_PART / 2);

@@ -300,7 +300,7 @@ final class DrawingObjectWriter {
   /** The middle of some seats, in whole drawing units. */
   private static Position centreOf(List<VenueObject> seats) {
     Position middle =
-        ShapeReader.boundingBoxCentre(
+        Drawing.boundingBoxCentre(
             seats.stream().map(seat -> new Position(seat.x() / 10.0, seat.y() / 10.0)).toList());
     return new Position(Math.rint(middle.x()), Math.rint(middle.y()));
   }

@@ -79,14 +79,14 @@ final class GeometryFields {
             && corners.stream().mapToDouble(Position::x).max().orElse(0) > 0
             && corners.stream().mapToDouble(Position::y).min().orElse(0) < 0
             && corners.stream().mapToDouble(Position::y).max().orElse(0) > 0;
-    return new Shape(inside ? Position.ORIGIN : ShapeReader.boundingBoxCentre(corners), corners);
+    return new Shape(inside ? Position.ORIGIN : Drawing.boundingBoxCentre(corners), corners);
   }
 
   /** Returns the outline relative to the floor's origin. */
   Shape absoluteShape() throws IOException {
     List<Position> corners = corners().stream().map(corner -> corner.plus(position())).toList();
     return new Shape(
-        corners.isEmpty() ? position() : ShapeReader.boundingBoxCentre(corners), corners);
+        corners.isEmpty() ? position() : Drawing.boundingBoxCentre(corners), corners);
   }
 
   private List<Position> corners() throws IOException {

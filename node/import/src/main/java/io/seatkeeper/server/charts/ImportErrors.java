@@ -15,7 +15,7 @@ final class ImportErrors {
   private long omitted;
 
   void add(String place, String label, ImportError.Code code, String message) {
-    if (errors.size() < DrawingImporter.MAX_ERRORS - 1) {
+    if (errors.size() < DrawingLimits.MAX_ERRORS - 1) {
       errors.add(new ImportError(place, label, code, message));
     } else {
       omitted++;

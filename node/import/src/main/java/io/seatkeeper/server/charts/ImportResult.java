@@ -38,7 +38,7 @@ public sealed interface ImportResult {
    * The drawing cannot be sold from.
    *
    * @param faults at least one, in the order in which they were found; at most {@link
-   *     DrawingImporter#MAX_ERRORS}, the last one then saying that there are more
+   *     DrawingLimits#MAX_ERRORS}, the last one then saying that there are more
    * @param question whose answer would make them go away; null for none
    */
   record Failure(List<ImportError> faults, @Nullable SeatListImportQuestion question)

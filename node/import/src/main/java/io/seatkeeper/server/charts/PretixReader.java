@@ -142,7 +142,7 @@ final class PretixReader {
     }
     seats.removeIf(seat -> !seat.isDrawable());
     double last = seats.stream().mapToDouble(Position::y).max().orElse(0);
-    return new Position(ShapeReader.boundingBoxCentre(seats).x(), last);
+    return new Position(Drawing.boundingBoxCentre(seats).x(), last);
   }
 
   private void recordIgnoredField(String field) {

@@ -220,10 +220,10 @@ final class SeatListReader {
   }
 
   static void checkPlaceLimit(int places, SheetRow sheetRow) throws RowCollector.TooMuchException {
-    if (places > DrawingImporter.MAX_OBJECTS) {
+    if (places > DrawingLimits.MAX_OBJECTS) {
       throw new RowCollector.TooMuchException(
           "The list has more than "
-              + DrawingImporter.MAX_OBJECTS
+              + DrawingLimits.MAX_OBJECTS
               + " places up to line "
               + sheetRow.number()
               + ". That is the maximum for a venue: split the list.");

@@ -102,7 +102,7 @@ final class ShapeReader {
           turnsAboutCorner
               ? points.stream().map(point -> rotateAround(corner, point.x(), point.y())).toList()
               : points;
-      return new Shape(boundingBoxCentre(corners), corners);
+      return new Shape(Drawing.boundingBoxCentre(corners), corners);
     }
     Position middle = knownCenter();
     if (radiusX > 0 && radiusY > 0) {
@@ -154,18 +154,4 @@ final class ShapeReader {
         middle.y() + across * Math.sin(angle) + down * Math.cos(angle));
   }
 
-  /** The middle of the rectangle around some points. */
-  static Position boundingBoxCentre(List<Position> points) {
-    double left = Double.POSITIVE_INFINITY;
-    double upper = Double.POSITIVE_INFINITY;
-    double right = Double.NEGATIVE_INFINITY;
-    double lower = Double.NEGATIVE_INFINITY;
-    for (Position point : points) {
-      left = Math.min(left, point.x());
-      right = Math.max(right, point.x());
-      upper = Math.min(upper, point.y());
-      lower = Math.max(lower, point.y());
-    }
-    return new Position((left + right) / 2, (upper + lower) / 2);
-  }
 }

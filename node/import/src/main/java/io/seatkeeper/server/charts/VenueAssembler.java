@@ -101,8 +101,8 @@ final class VenueAssembler {
         if (checkSection(placer, part)) {
           parts.add(positionObjects(placer, part));
         }
-        if (placer.labelCount() > DrawingImporter.MAX_OBJECTS) {
-          reportLimitExceeded(DrawingImporter.MAX_OBJECTS + " objects");
+        if (placer.labelCount() > DrawingLimits.MAX_OBJECTS) {
+          reportLimitExceeded(DrawingLimits.MAX_OBJECTS + " objects");
           return null;
         }
         if (sections.size() > Limits.CHART_SECTIONS) {
@@ -142,13 +142,13 @@ final class VenueAssembler {
             category.label(),
             ImportError.Code.MISSING_FIELD,
             "This category has no key (in a pretix plan: no name): give it one.");
-      } else if (category.key().length() > DrawingImporter.MAX_KEY_LENGTH) {
+      } else if (category.key().length() > DrawingLimits.MAX_KEY_LENGTH) {
         errors.add(
             category.place(),
             category.key().substring(0, 40),
             ImportError.Code.BAD_LABEL,
             "The key of this category (in a pretix plan: its name) has more than "
-                + DrawingImporter.MAX_KEY_LENGTH
+                + DrawingLimits.MAX_KEY_LENGTH
                 + " characters: choose a shorter one.");
       } else if (categories.putIfAbsent(category.key(), categories.size()) != null) {
         reportDuplicateKey(category.place(), "category", category.key());
@@ -393,7 +393,7 @@ final class VenueAssembler {
 
   /** The text that a decoration can have, not cut within a character. */
   private static String truncateLabel(String text) {
-    int end = Math.min(text.length(), DrawingImporter.MAX_LABEL_LENGTH);
+    int end = Math.min(text.length(), DrawingLimits.MAX_LABEL_LENGTH);
     boolean cut = end < text.length() && Character.isHighSurrogate(text.charAt(end - 1));
     return text.substring(0, cut ? end - 1 : end);
   }

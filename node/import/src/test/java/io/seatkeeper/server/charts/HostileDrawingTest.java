@@ -130,7 +130,7 @@ class HostileDrawingTest {
   @Test
   void shouldRefuseMoreObjectsThanTheLimit() {
     StringBuilder seats = new StringBuilder();
-    for (int seat = 0; seat <= DrawingImporter.MAX_OBJECTS; seat++) {
+    for (int seat = 0; seat <= DrawingLimits.MAX_OBJECTS; seat++) {
       seats.append(seat == 0 ? "" : ",").append("{'label':").append(seat);
       seats.append(",'x':").append(seat).append(",'y':0,'categoryKey':1}");
     }
@@ -157,10 +157,10 @@ class HostileDrawingTest {
   @Test
   void shouldRefuseMorePeopleThanTheEngineCounts() {
     StringBuilder areas = new StringBuilder();
-    for (int area = 0; area <= Limits.CHART_CAPACITY / DrawingImporter.MAX_AREA_CAPACITY; area++) {
+    for (int area = 0; area <= Limits.CHART_CAPACITY / DrawingLimits.MAX_AREA_CAPACITY; area++) {
       areas.append(area == 0 ? "" : ",").append("{'label':'G").append(area);
       areas.append("','categoryKey':1,'center':{'x':1,'y':1},'capacity':");
-      areas.append(DrawingImporter.MAX_AREA_CAPACITY).append('}');
+      areas.append(DrawingLimits.MAX_AREA_CAPACITY).append('}');
     }
     ImportError error = only(json(seatsio("'generalAdmissionAreas':[" + areas + "]")));
 
@@ -181,7 +181,7 @@ class HostileDrawingTest {
     List<ImportError> faults =
         faults(seatsio("'rows':[{'seats':[" + (nameless + ",").repeat(4_999) + nameless + "]}]"));
 
-    assertThat(faults).hasSize(DrawingImporter.MAX_ERRORS);
+    assertThat(faults).hasSize(DrawingLimits.MAX_ERRORS);
     assertThat(faults.getLast().code()).isEqualTo(ImportError.Code.MORE_FAULTS);
     assertThat(faults.getLast().message()).contains("4001");
   }

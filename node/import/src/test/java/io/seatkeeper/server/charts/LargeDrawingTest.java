@@ -122,7 +122,7 @@ class LargeDrawingTest {
         .satisfies(
             fault -> {
               assertThat(fault.code()).isEqualTo(ImportError.Code.TOO_MANY_OBJECTS);
-              assertThat(fault.message()).contains(DrawingImporter.MAX_OBJECTS + " objects");
+              assertThat(fault.message()).contains(DrawingLimits.MAX_OBJECTS + " objects");
             });
     assertThat(opened.getLast().rows).isBetween(5_000, 5_500);
   }

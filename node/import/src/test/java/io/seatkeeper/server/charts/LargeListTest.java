@@ -91,7 +91,7 @@ class LargeListTest {
   @Test
   void shouldCountPlacesBeforeItMakesThem() {
     StringBuilder seats = new StringBuilder("Section,Row,Seat,Category,Price\n");
-    for (int line = 0; line <= DrawingImporter.MAX_OBJECTS; line++) {
+    for (int line = 0; line <= DrawingLimits.MAX_OBJECTS; line++) {
       seats.append("Block ").append(line / 2_000).append(',').append(line / 50 % 40 + 1);
       seats.append(',').append(line % 50 + 1).append(",Gold,90\n");
     }
@@ -102,7 +102,7 @@ class LargeListTest {
     ImportError error = refused(list);
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before)
-        .isLessThan(1_500L * DrawingImporter.MAX_OBJECTS);
+        .isLessThan(1_500L * DrawingLimits.MAX_OBJECTS);
     assertThat(error.message()).contains("200000 places up to line 200002");
   }
 

@@ -13,7 +13,7 @@ import io.seatkeeper.core.state.EventView;
 import io.seatkeeper.replication.Reply;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.inventory.context.EventDirectory;
-import io.seatkeeper.server.charts.DrawingImporter;
+import io.seatkeeper.server.charts.DrawingLimits;
 import io.seatkeeper.server.exchange.ApiResponse;
 import io.seatkeeper.server.exchange.Exchange;
 import io.seatkeeper.server.exchange.Route;
@@ -53,7 +53,7 @@ public final class EventChartEndpoints {
   public record NewCapacity(
       @ApiDoc("The area's label.") @FieldLimits(min = 1) String label,
       @ApiDoc("The number of places.")
-          @FieldLimits(min = 1, max = DrawingImporter.MAX_AREA_CAPACITY)
+          @FieldLimits(min = 1, max = DrawingLimits.MAX_AREA_CAPACITY)
           int capacity) {}
 
   @Json

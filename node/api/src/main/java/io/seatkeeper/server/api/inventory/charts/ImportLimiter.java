@@ -1,6 +1,6 @@
 package io.seatkeeper.server.api.inventory.charts;
 
-import io.seatkeeper.server.charts.DrawingImporter;
+import io.seatkeeper.server.charts.DrawingLimits;
 import io.seatkeeper.server.problem.Problems;
 import io.seatkeeper.server.sheets.TableFile;
 import java.util.concurrent.Callable;
@@ -30,7 +30,7 @@ public final class ImportLimiter {
 
   private static final int TABLE_FACTOR = 80;
 
-  private static final long BYTES_PER_PLACE = MAX_NEEDED_BYTES / DrawingImporter.MAX_OBJECTS;
+  private static final long BYTES_PER_PLACE = MAX_NEEDED_BYTES / DrawingLimits.MAX_OBJECTS;
   private static final int PLACES_PER_STEP = 10_000;
 
   private static final long SMALL_BODY_BYTES = 1 << 20;
