@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class OneImplementationTest {
   private static final Pattern COMMAND =
       Pattern.compile(
-          "OrderCommand\\.((Confirm|Fail|Void|Cancel|Correct)Order|Record(Payment|Refund))\\b");
+          "(?<!instanceof )\\b((Confirm|Fail|Void|Cancel|Correct)Order|Record(Payment|Refund))(\\(|::new)");
 
   @Test
   void shouldMakeOrderCommandsInOnePlace() throws IOException {
