@@ -24,7 +24,6 @@ import io.seatkeeper.replication.Reply;
 import io.seatkeeper.replication.ShardException;
 import io.seatkeeper.server.api.inventory.context.CommandDispatcher;
 import io.seatkeeper.server.api.shop.orders.OrderService.LoadedOrder;
-import io.seatkeeper.server.json.ApiNames;
 import io.seatkeeper.server.payment.MadeRefund;
 import io.seatkeeper.server.payment.OfflinePayment;
 import io.seatkeeper.server.payment.OrderName;
@@ -41,7 +40,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,9 +106,7 @@ public final class OrderOperations {
   /** A buyer who returns from a bank's page reads the order, and may be ahead of the webhook. */
   void refreshPayment(OrderBodies.Order read) {
     if (read.paymentMethod() != null
-        && Stream.of(OrderState.OPEN, OrderState.EXPIRED)
-            .map(ApiNames::of)
-            .anyMatch(read.state()::equals)) {
+        && (read.state() == OrderState.OPEN || read.state() == OrderState.EXPIRED)) {
       payments.refresh(new OrderName(read.event(), read.order()));
     }
   }
