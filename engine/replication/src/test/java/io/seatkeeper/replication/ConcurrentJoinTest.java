@@ -34,10 +34,8 @@ final class ConcurrentJoinTest {
       cluster.found();
 
       IntStream.range(1, 6)
-          .mapToObj(
-              node ->
-                  CompletableFuture.supplyAsync(
-                      () -> cluster.join(node), Thread::startVirtualThread))
+          .mapToObj(node ->
+              CompletableFuture.supplyAsync(() -> cluster.join(node), Thread::startVirtualThread))
           .toList()
           .forEach(Nodes::get);
 
@@ -114,7 +112,8 @@ final class ConcurrentJoinTest {
 
   private Cluster withOneVoter(int nodes) {
     Cluster cluster =
-        new Cluster(root, nodes, 1).shaped((node, usual) -> usual.standing(new Locality("local", ""), node == 0));
+        new Cluster(root, nodes, 1)
+            .shaped((node, usual) -> usual.standing(new Locality("local", ""), node == 0));
     cluster.found();
     return cluster;
   }

@@ -200,8 +200,7 @@ class KillTest {
 
   private Node open(Path directory) {
     return Node.open(
-        NodeConfig.in(directory).withUpkeep(NONE),
-        (stop, cause) -> broken.add(stop.line()));
+        NodeConfig.in(directory).withUpkeep(NONE), (stop, cause) -> broken.add(stop.line()));
   }
 
   private static int event(ShardView view) {

@@ -64,7 +64,9 @@ class LastStopTest {
   @Test
   void shouldEndWhenItsApplyThreadMakesNoProgress() {
     LedgerState.gate = new CountDownLatch(1);
-    NodeConfig config = Nodes.config(directory).withPatience(new Patience(500, 500, Patience.DEFAULT.hungDiskMillis()));
+    NodeConfig config =
+        Nodes.config(directory)
+            .withPatience(new Patience(500, 500, Patience.DEFAULT.hungDiskMillis()));
     try (Node node = open(config)) {
       submit(node, book("before"));
       var _ = node.shard().submit(book("wait"));

@@ -30,7 +30,8 @@ final class UnwrittenVoteTest {
 
   @Test
   void shouldEndANodeThatCannotWriteItsVoteDown() throws IOException {
-    NodeConfig config = Nodes.config(root).withPatience(new Patience(500, 500, Patience.DEFAULT.hungDiskMillis()));
+    NodeConfig config =
+        Nodes.config(root).withPatience(new Patience(500, 500, Patience.DEFAULT.hungDiskMillis()));
     List<Path> votes;
     String id;
     try (Node node = Nodes.open(root)) {

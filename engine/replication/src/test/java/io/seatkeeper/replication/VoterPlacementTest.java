@@ -136,8 +136,7 @@ final class VoterPlacementTest {
         ClusterSetup operator = new ClusterSetup(cluster.config(0))) {
       Hall.putOnSale(cluster.node(0), 10);
       Nodes.submit(
-          cluster.node(0),
-          Request.unkeyed(new SwitchBehaviour(NodeBuildInfo.MINIMUM_VERSION)));
+          cluster.node(0), Request.unkeyed(new SwitchBehaviour(NodeBuildInfo.MINIMUM_VERSION)));
 
       awaitKnown(cluster, "main", 4);
       moveVote(cluster, "main", 1, 3);

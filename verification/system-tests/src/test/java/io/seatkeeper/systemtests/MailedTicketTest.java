@@ -93,7 +93,7 @@ class MailedTicketTest {
       TestResale gala = TestResale.open(server, "gala", 2);
       gala.sell("ada@example.org", "A-1");
       Received before = smtp.awaitEmail("ada@example.org", 1);
-        try (DoorPhone phone = openDoor()) {
+      try (DoorPhone phone = openDoor()) {
         phone.awaitExpected(1);
 
         owner.logIn().go("keys").click("#rotate");
@@ -141,7 +141,7 @@ class MailedTicketTest {
       reader.page().navigate(linkIn(second.text("text/plain"), pages + "/o/"));
       reader.find("ticket-card figure").waitFor();
 
-        try (DoorPhone phone = openDoor()) {
+      try (DoorPhone phone = openDoor()) {
         phone.awaitExpected(1);
         phone.photograph(first.pdf().codes().getFirst(), "Replaced by a newer ticket");
         phone.picture("door-reissued");

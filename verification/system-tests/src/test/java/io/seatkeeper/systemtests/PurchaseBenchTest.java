@@ -24,13 +24,7 @@ class PurchaseBenchTest {
     RequiredProgram.postgres().path();
     RequiredProgram.haproxy().path();
     try (Program bench =
-        Program.start(
-            folder,
-            "bench",
-            "purchase",
-            "--purchases=100",
-            "--turns=1",
-            "--warm=1")) {
+        Program.start(folder, "bench", "purchase", "--purchases=100", "--turns=1", "--warm=1")) {
       bench.awaitEnd(0, Duration.ofMinutes(6));
 
       assertThat(bench.output())

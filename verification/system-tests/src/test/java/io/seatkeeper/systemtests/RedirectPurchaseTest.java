@@ -36,7 +36,8 @@ class RedirectPurchaseTest {
   static void start() throws IOException {
     stripe = new FakeStripeServer(KEYS.secret());
     server =
-        RunningServer.withStripe(folder.resolve("house"), StripeSettings.of(KEYS).withFake(stripe.url()));
+        RunningServer.withStripe(
+            folder.resolve("house"), StripeSettings.of(KEYS).withFake(stripe.url()));
     putOnSale("gala", 4500);
   }
 

@@ -78,7 +78,8 @@ class ResaleJourneyTest {
 
   @Test
   void shouldLetStaffReturnAndTransferTicketsForABuyer() {
-    try (BoxOfficeClerk clerk = new BoxOfficeClerk(browser, Look.PHONE, pages, server.secretKey())) {
+    try (BoxOfficeClerk clerk =
+        new BoxOfficeClerk(browser, Look.PHONE, pages, server.secretKey())) {
       TestResale resale = TestResale.open(server, "gala", 3);
       Opened order = resale.sell("buyer@example.org", "A-1", "A-2", "A-3");
       clerk.logIn().go("event/gala/orders/" + order.order());

@@ -22,8 +22,7 @@ class ScaleBenchTest {
   @Test
   void shouldMeasureTheBusiestNodeAndAllNodes() throws Exception {
     RequiredProgram.haproxy().path();
-    try (Program bench =
-        Program.start(folder, "bench", "report", "--quick", "scale")) {
+    try (Program bench = Program.start(folder, "bench", "report", "--quick", "scale")) {
       bench.awaitEnd(0, Duration.ofMinutes(6));
 
       assertThat(bench.output()).containsPattern("(?m)^\\| 3 nodes \\|" + FIGURE.repeat(2) + "$");

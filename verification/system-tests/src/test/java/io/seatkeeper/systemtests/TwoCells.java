@@ -107,17 +107,17 @@ final class TwoCells implements AutoCloseable {
     seeds.add("localhost:" + port);
     ClusterConfig cluster =
         new ClusterConfig(
-                name,
-                new Locality(region, "", cell),
-                seeds.getLast(),
-                BEHIND_LINK,
-                seeds.subList(0, 1),
-                true,
-                ClusterConfig.VOTERS,
-                ClusterConfig.REPAIR_AFTER_MILLIS,
-                ClusterConfig.ELECTION_TIMEOUT_MILLIS,
-                ClusterConfig.ELECTION_TIMEOUT_MILLIS,
-                tls);
+            name,
+            new Locality(region, "", cell),
+            seeds.getLast(),
+            BEHIND_LINK,
+            seeds.subList(0, 1),
+            true,
+            ClusterConfig.VOTERS,
+            ClusterConfig.REPAIR_AFTER_MILLIS,
+            ClusterConfig.ELECTION_TIMEOUT_MILLIS,
+            ClusterConfig.ELECTION_TIMEOUT_MILLIS,
+            tls);
     Path data = folder.resolve(name);
     return TestServer.config(data)
         .withNode(TestServer.stableMember(data, cluster).withTime(time))
@@ -149,23 +149,21 @@ final class TwoCells implements AutoCloseable {
 
   Path backUp(TestServer node, String name) {
     Path target = folder.resolve(name);
-    return node.admin(
-        setup -> {
-          try {
-            setup.backup(target);
-            return target;
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return node.admin(setup -> {
+      try {
+        setup.backup(target);
+        return target;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   static void attach(TestServer node) {
-    node.admin(
-        setup -> {
-          setup.attachCell();
-          return true;
-        });
+    node.admin(setup -> {
+      setup.attachCell();
+      return true;
+    });
   }
 
   void cut() {

@@ -86,7 +86,10 @@ class UpgradeTest {
   void shouldUpgradeAClusterDuringAShortSale() throws Exception {
     assertUpgradesDuringASaleOf(
         FEW_SECONDS,
-        OtherBuild.saying(folder.resolve("previous/seatkeeper-server.jar"), "0.0.9", NodeBuildInfo.MINIMUM_VERSION));
+        OtherBuild.saying(
+            folder.resolve("previous/seatkeeper-server.jar"),
+            "0.0.9",
+            NodeBuildInfo.MINIMUM_VERSION));
   }
 
   private void assertUpgradesDuringASaleOf(String seconds, Path previous) throws Exception {

@@ -140,7 +140,8 @@ public final class MinimumCommandVersion {
       case CreateWorkspace(_, _, _, _, _) -> ORIGINAL;
       case StoreChartChunk(_, _, _, _, _, _) -> ORIGINAL;
       case CopyChartChunk(_, _, _, _, _, _, _) -> ORIGINAL;
-      case AddKey(_, _, _, _, KeyRole role) -> role == KeyRole.OWNER ? KEYS.sinceVersion() : ROLES.sinceVersion();
+      case AddKey(_, _, _, _, KeyRole role) ->
+          role == KeyRole.OWNER ? KEYS.sinceVersion() : ROLES.sinceVersion();
       case RevokeKey(_, _) -> KEYS.sinceVersion();
       case StorePaper(_, _, _, _) -> DOCUMENTS.sinceVersion();
       case RemovePaper(_, _, _) -> DOCUMENTS.sinceVersion();
@@ -159,7 +160,8 @@ public final class MinimumCommandVersion {
       case BringEventBack(_) -> SOFT_DELETION.sinceVersion();
       case ForgetEvent(_) -> SOFT_DELETION.sinceVersion();
       case UpdateObjects(_, _) -> ORIGINAL;
-      case SetPrices(_, Prices prices) -> prices.hasTiers() ? PRICE_TIERS.sinceVersion() : SELLING.sinceVersion();
+      case SetPrices(_, Prices prices) ->
+          prices.hasTiers() ? PRICE_TIERS.sinceVersion() : SELLING.sinceVersion();
       case ScheduleSale(_, _) -> SELLING.sinceVersion();
       case SetSaleState(_, _) -> SELLING.sinceVersion();
       case StopSale(_) -> STOPPING.sinceVersion();
@@ -170,8 +172,10 @@ public final class MinimumCommandVersion {
 
   private static int ofSettings(EventSettings settings) {
     return switch (settings) {
-      case EventSettings(_, _, _, _, _, boolean refusesLoneSeats) when refusesLoneSeats -> LONE_SEATS.sinceVersion();
-      case EventSettings(_, _, _, _, _, _) -> settings.hasDefaultExtensions() ? ORIGINAL : SELLING.sinceVersion();
+      case EventSettings(_, _, _, _, _, boolean refusesLoneSeats) when refusesLoneSeats ->
+          LONE_SEATS.sinceVersion();
+      case EventSettings(_, _, _, _, _, _) ->
+          settings.hasDefaultExtensions() ? ORIGINAL : SELLING.sinceVersion();
     };
   }
 
@@ -196,7 +200,9 @@ public final class MinimumCommandVersion {
       case ExtendToken(_, _) -> SELLING.sinceVersion();
       case ChangeObjectStatus(_, _, _, _) -> ORIGINAL;
       case ChangePlaces(List<ObjectStatusStep> steps) ->
-          steps.stream().mapToInt(step -> ofAccess(step.access())).reduce(STATUS_BATCHES.sinceVersion(), Math::max);
+          steps.stream()
+              .mapToInt(step -> ofAccess(step.access()))
+              .reduce(STATUS_BATCHES.sinceVersion(), Math::max);
       case Command.RestoreBookings(_, _, _, List<Command.RestoredAllocation> allocations) ->
           allocations.isEmpty() ? RESTORING.sinceVersion() : RESTORED_ALLOCATIONS.sinceVersion();
     };
@@ -205,7 +211,9 @@ public final class MinimumCommandVersion {
   private static int ofAccess(ChannelAccess access) {
     return switch (access) {
       case ChannelAccess(_, _, Caller caller, boolean channelsOnly) ->
-          channelsOnly ? TOKEN_DEADLINES.sinceVersion() : caller instanceof Caller.Buyer ? SELLING.sinceVersion() : ORIGINAL;
+          channelsOnly
+              ? TOKEN_DEADLINES.sinceVersion()
+              : caller instanceof Caller.Buyer ? SELLING.sinceVersion() : ORIGINAL;
     };
   }
 
@@ -213,7 +221,9 @@ public final class MinimumCommandVersion {
     return switch (command) {
       case OpenOrder open when !open.note().source().isEmpty() -> ORDER_SOURCES.sinceVersion();
       case OpenOrder(_, _, _, _, _, _, _, OrderCode code, boolean withoutFees, ShopNote note) ->
-          withoutFees || !note.isNone() ? SHOP_NOTES.sinceVersion() : code.isNone() ? SELLING.sinceVersion() : ORDER_ANNOTATIONS.sinceVersion();
+          withoutFees || !note.isNone()
+              ? SHOP_NOTES.sinceVersion()
+              : code.isNone() ? SELLING.sinceVersion() : ORDER_ANNOTATIONS.sinceVersion();
       case OrderCommand.StartPurchase(var hold, var open, _) ->
           Math.max(PURCHASES.sinceVersion(), Math.max(ofSale(hold), ofOrder(open)));
       case ProlongOrder(_, _, _) -> ORDER_ANNOTATIONS.sinceVersion();
@@ -233,7 +243,9 @@ public final class MinimumCommandVersion {
       case CancelOrder(_, _) -> SELLING.sinceVersion();
       case VoidOrder(_, _) -> SELLING.sinceVersion();
       case RecordPayment(_, _, _, boolean evenSecond, long amount) ->
-          amount != 0 ? CORRECTING.sinceVersion() : evenSecond ? ORDER_LEDGERS.sinceVersion() : SELLING.sinceVersion();
+          amount != 0
+              ? CORRECTING.sinceVersion()
+              : evenSecond ? ORDER_LEDGERS.sinceVersion() : SELLING.sinceVersion();
       case CorrectOrder(_, _, _, _, _, _, _) -> CORRECTING.sinceVersion();
       case RecordRefund(_, _, _, String payment, long amount) ->
           payment.isEmpty() && amount == 0 ? SELLING.sinceVersion() : ORDER_LEDGERS.sinceVersion();
@@ -246,7 +258,8 @@ public final class MinimumCommandVersion {
           beacon.isEmpty() ? WAITING_ROOMS.sinceVersion() : FAIR_WAITING.sinceVersion();
       case SetDoor(_, _) -> WAITING_ROOMS.sinceVersion();
       case LogSlips(_, _, _) -> WAITING_ROOMS.sinceVersion();
-      case RecordSeed(_, _, _, var beaconValue) -> beaconValue.length() == 0 ? WAITING_ROOMS.sinceVersion() : FAIR_WAITING.sinceVersion();
+      case RecordSeed(_, _, _, var beaconValue) ->
+          beaconValue.length() == 0 ? WAITING_ROOMS.sinceVersion() : FAIR_WAITING.sinceVersion();
       case MoveDoor(_, _, _) -> WAITING_ROOMS.sinceVersion();
       case Enter(_, _, _, _) -> WAITING_ROOMS.sinceVersion();
       case LetIn(_, _) -> WAITING_ROOMS.sinceVersion();

@@ -62,15 +62,14 @@ public final class ForwardMessage {
       List<String> contexts = new ArrayList<>(Collections.nCopies(commands, ""));
       try {
         if (reader.hasMore()) {
-          reader.list(
-              one -> {
-                long position = one.number();
-                String context = one.text();
-                if (position >= 0 && position < commands) {
-                  contexts.set((int) position, context);
-                }
-                return position;
-              });
+          reader.list(one -> {
+            long position = one.number();
+            String context = one.text();
+            if (position >= 0 && position < commands) {
+              contexts.set((int) position, context);
+            }
+            return position;
+          });
         }
       } catch (PeerRefusedException _) {
         // A later build's way to write them.

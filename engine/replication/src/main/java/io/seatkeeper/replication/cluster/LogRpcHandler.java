@@ -60,24 +60,23 @@ record LogRpcHandler(
     removal.rejectIfRemoved(group, peer);
     boolean mayVote = request.bool();
     int knows = (int) request.number();
-    membership.runExclusively(
-        () -> {
-          int needed =
-              replica(group).appliedState().readState(StateMachineProgressView::behaviourVersion);
-          // The founder sets a new cell's feature version only while it is the sole member.
-          if (identity.cell() != Cell.PRIMARY
-              && group.equals(DataDirectory.MAIN)
-              && !VersionedFeature.CELLS.isEnabledAt(needed)) {
-            throw new PeerRefusedException("The cell's first node is still starting.");
-          }
-          if (knows < needed) {
-            throw new PeerRefusedException(
-                "%s is at feature version %d, but the node's build supports only up to %d: start the"
-                        .formatted(group, needed, knows)
-                    + " node with a newer build.");
-          }
-          membership.addMember(group, peer, mayVote);
-        });
+    membership.runExclusively(() -> {
+      int needed =
+          replica(group).appliedState().readState(StateMachineProgressView::behaviourVersion);
+      // The founder sets a new cell's feature version only while it is the sole member.
+      if (identity.cell() != Cell.PRIMARY
+          && group.equals(DataDirectory.MAIN)
+          && !VersionedFeature.CELLS.isEnabledAt(needed)) {
+        throw new PeerRefusedException("The cell's first node is still starting.");
+      }
+      if (knows < needed) {
+        throw new PeerRefusedException(
+            "%s is at feature version %d, but the node's build supports only up to %d: start the"
+                    .formatted(group, needed, knows)
+                + " node with a newer build.");
+      }
+      membership.addMember(group, peer, mayVote);
+    });
     return new byte[0];
   }
 

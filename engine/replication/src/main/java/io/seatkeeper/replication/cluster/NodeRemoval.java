@@ -58,21 +58,20 @@ final class NodeRemoval {
     String successor = request.text();
     boolean dryRun = request.bool();
     String[] found = {""};
-    controller.runExclusively(
-        () -> {
-          try {
-            member.requireLeading();
-            RaftMembers members = RaftMembers.of(member.members());
-            RaftPeer leaving = findMember(members.all(), node);
-            if (leaving != null) {
-              found[0] = leaving.getId().toString();
-              remove(member, members, leaving, successor, dryRun);
-            }
-          } catch (IOException e) {
-            throw new PeerRefusedException(
-                "The log " + member.group() + " is not open here: " + e.getMessage());
-          }
-        });
+    controller.runExclusively(() -> {
+      try {
+        member.requireLeading();
+        RaftMembers members = RaftMembers.of(member.members());
+        RaftPeer leaving = findMember(members.all(), node);
+        if (leaving != null) {
+          found[0] = leaving.getId().toString();
+          remove(member, members, leaving, successor, dryRun);
+        }
+      } catch (IOException e) {
+        throw new PeerRefusedException(
+            "The log " + member.group() + " is not open here: " + e.getMessage());
+      }
+    });
     return new PeerWriter().text(found[0]).toBytes();
   }
 

@@ -192,35 +192,35 @@ public record PeerStatus(
 
   byte[] toBytes() {
     return new PeerWriter()
-            .text(node)
-            .text(cluster)
-            .number(incarnation)
-            .number(shards)
-            .text(name)
-            .text(region)
-            .text(address)
-            .bool(votes)
-            .bool(draining)
-            .number(wallMillis)
-            .list(
-                clocks,
-                (to, clock) ->
-                    to.text(clock.node()).number(clock.offsetMillis()).number(clock.errorMillis()))
-            .list(groups, PeerStatus::write)
-            .text(build.version())
-            .number(build.behaviour())
-            .list(groups, (to, log) -> to.number(log.behaviour()))
-            .bool(diskTrusted)
-            .number(ages.own())
-            .number(ages.requester())
-            .number(openMillis)
-            .text(profile.zone)
-            .number(profile.loadPermille)
-            .number(profile.servedLogs)
-            .number(profile.heapBytes)
-            .text(profile.cell)
-            .text(profile.cells.toText())
-            .toBytes();
+        .text(node)
+        .text(cluster)
+        .number(incarnation)
+        .number(shards)
+        .text(name)
+        .text(region)
+        .text(address)
+        .bool(votes)
+        .bool(draining)
+        .number(wallMillis)
+        .list(
+            clocks,
+            (to, clock) ->
+                to.text(clock.node()).number(clock.offsetMillis()).number(clock.errorMillis()))
+        .list(groups, PeerStatus::write)
+        .text(build.version())
+        .number(build.behaviour())
+        .list(groups, (to, log) -> to.number(log.behaviour()))
+        .bool(diskTrusted)
+        .number(ages.own())
+        .number(ages.requester())
+        .number(openMillis)
+        .text(profile.zone)
+        .number(profile.loadPermille)
+        .number(profile.servedLogs)
+        .number(profile.heapBytes)
+        .text(profile.cell)
+        .text(profile.cells.toText())
+        .toBytes();
   }
 
   private static void write(PeerWriter writer, Log log) {

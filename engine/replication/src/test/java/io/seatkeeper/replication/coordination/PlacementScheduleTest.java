@@ -16,14 +16,14 @@ final class PlacementScheduleTest {
   private static final Topology BEFORE =
       new Topology(List.of(), List.of(new Topology.Log("main", true, List.of("a", "b"), "a")));
   private static final Topology AFTER = BEFORE.after(new PlacementStep.TransferLeader("main", "b"));
-  private static final PeerStatus.Profile PROFILE = new PeerStatus.Profile("", 0, 1, 0, "", CellDirectory.NONE);
+  private static final PeerStatus.Profile PROFILE =
+      new PeerStatus.Profile("", 0, 1, 0, "", CellDirectory.NONE);
   private static final PeerStatus WARM = node("1", 30_000, PROFILE);
 
   private final AtomicLong nanos = new AtomicLong();
   private final PlacementSchedule schedule = new PlacementSchedule(nanos::get);
 
-  private static PeerStatus node(
-      String build, long openMillis, PeerStatus.Profile profile) {
+  private static PeerStatus node(String build, long openMillis, PeerStatus.Profile profile) {
     return new PeerStatus(
         "n",
         "c",

@@ -107,8 +107,7 @@ final class ListenCheckTest {
     try {
       ClusterConfig cluster =
           ClusterConfig.of("n1", HERE + ":" + other.getAddress().getPort(), List.of());
-      NodeConfig config =
-          NodeConfig.in(directory).withUpkeep(Nodes.RARE_UPKEEP).inCluster(cluster);
+      NodeConfig config = NodeConfig.in(directory).withUpkeep(Nodes.RARE_UPKEEP).inCluster(cluster);
       try (ClusterSetup setup = new ClusterSetup(config)) {
         setup.init(1);
       }

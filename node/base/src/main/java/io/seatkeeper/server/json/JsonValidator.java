@@ -82,7 +82,8 @@ final class JsonValidator {
         return "";
       } catch (JsonProcessingException _) {
         JsonStreamContext path = parser.getParsingContext();
-        boolean isInName = isAfterValue && path.inObject() && !parser.hasToken(JsonToken.FIELD_NAME);
+        boolean isInName =
+            isAfterValue && path.inObject() && !parser.hasToken(JsonToken.FIELD_NAME);
         return pointer(isInName ? path.getParent() : path).toString();
       }
     }

@@ -55,8 +55,7 @@ final class ResponseSchemas {
     }
     if (fieldLimits != null) {
       schema.put("enum", List.of(fieldLimits.allowed()));
-    } else if (ApiNames.appliesTo(component.getType())
-        && (apiDoc == null || !apiDoc.openEnum())) {
+    } else if (ApiNames.appliesTo(component.getType()) && (apiDoc == null || !apiDoc.openEnum())) {
       schema.put("enum", ApiNames.allOf(component.getType()));
     }
     return schema;

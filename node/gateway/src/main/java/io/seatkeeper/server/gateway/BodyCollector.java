@@ -25,9 +25,7 @@ final class BodyCollector {
           "/v1/charts/[^/]+(/drawing)?|/v1/drawings/preview|/v1/events/[^/]+/"
               + "(guest-imports|guest-lists|code-lists/[^/]+/(import|codes))");
 
-  /**
-   * Imports below 10 MB (at most this many digits) are forwarded uncompressed.
-   */
+  /** Imports below 10 MB (at most this many digits) are forwarded uncompressed. */
   private static final int PLAIN_DIGITS = 7;
 
   private final HttpServerRequest request;
@@ -73,23 +71,21 @@ final class BodyCollector {
                     Problem.of(
                         ProblemCode.BODY_SLOW,
                         "The body took more than " + millis + " ms. Send it faster.")));
-    request.exceptionHandler(
-        _ -> {
-          vertx.cancelTimer(timer);
-          if (!finished) {
-            finished = true;
-            onDisconnect.run();
-          }
-        });
+    request.exceptionHandler(_ -> {
+      vertx.cancelTimer(timer);
+      if (!finished) {
+        finished = true;
+        onDisconnect.run();
+      }
+    });
     request.handler(chunk -> add(chunk, onReject));
-    request.endHandler(
-        _ -> {
-          vertx.cancelTimer(timer);
-          if (!finished) {
-            finished = true;
-            onBody.accept(Buffer.buffer(BodyBuffer.concatenate(bodyBuffer.chunks())));
-          }
-        });
+    request.endHandler(_ -> {
+      vertx.cancelTimer(timer);
+      if (!finished) {
+        finished = true;
+        onBody.accept(Buffer.buffer(BodyBuffer.concatenate(bodyBuffer.chunks())));
+      }
+    });
   }
 
   private void add(Buffer chunk, Consumer<Problem> onReject) {

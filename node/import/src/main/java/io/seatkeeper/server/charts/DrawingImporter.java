@@ -36,12 +36,6 @@ public final class DrawingImporter {
   /** Enough for 200,000 seats with everything that editors write. */
   public static final int MAX_BYTES = UploadLimits.MAX_DRAWING_BYTES;
 
-
-
-
-
-
-
   /** The limit on array elements: objects and their containers. */
   static final int MAX_ELEMENTS = 500_000;
 

@@ -162,17 +162,16 @@ final class DrawingObjectReader {
     List<Integer> aisles = new ArrayList<>();
     boolean[] hasAisles = {false};
     String at = cursor.jsonPath();
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "seats" -> cursor.readArray(() -> inRow.add(seat(at, inRow.size())));
-            case "aisles" -> {
-              hasAisles[0] = !cursor.isNull();
-              cursor.readArray(() -> aisles.add((int) cursor.number()));
-            }
-            default -> row.readField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "seats" -> cursor.readArray(() -> inRow.add(seat(at, inRow.size())));
+        case "aisles" -> {
+          hasAisles[0] = !cursor.isNull();
+          cursor.readArray(() -> aisles.add((int) cursor.number()));
+        }
+        default -> row.readField(field);
+      }
+    });
     return new Row(
         at, row.name(), row.displayedName(), Position.ORIGIN, inRow, hasAisles[0] ? aisles : null);
   }
@@ -188,18 +187,17 @@ final class DrawingObjectReader {
           boolean restrictedView;
         };
     NameFields seat = new NameFields(cursor);
-    cursor.readObject(
-        field -> {
-          switch (field) {
-            case "category" -> read.category = cursor.text();
-            case "x" -> read.x = cursor.number();
-            case "y" -> read.y = cursor.number();
-            case "wheelchair" -> read.wheelchair = cursor.flag();
-            case "companion" -> read.companion = cursor.flag();
-            case "restrictedView" -> read.restrictedView = cursor.flag();
-            default -> seat.readField(field);
-          }
-        });
+    cursor.readObject(field -> {
+      switch (field) {
+        case "category" -> read.category = cursor.text();
+        case "x" -> read.x = cursor.number();
+        case "y" -> read.y = cursor.number();
+        case "wheelchair" -> read.wheelchair = cursor.flag();
+        case "companion" -> read.companion = cursor.flag();
+        case "restrictedView" -> read.restrictedView = cursor.flag();
+        default -> seat.readField(field);
+      }
+    });
     return new Seat(
         within,
         order,
@@ -217,15 +215,14 @@ final class DrawingObjectReader {
   private List<Row> rotatedRows() {
     return geometry.isRotated()
         ? rows.stream()
-            .map(
-                row ->
-                    new Row(
-                        row.place(),
-                        row.label(),
-                        row.displayed(),
-                        row.offset(),
-                        rotateSeats(row.seats()),
-                        row.aisles()))
+            .map(row ->
+                new Row(
+                    row.place(),
+                    row.label(),
+                    row.displayed(),
+                    row.offset(),
+                    rotateSeats(row.seats()),
+                    row.aisles()))
             .toList()
         : rows;
   }

@@ -36,12 +36,11 @@ final class GeometryFields {
       case "height" -> height = cursor.number();
       case "shape" -> round = cursor.text().equals("round");
       case "outline" ->
-          cursor.readArray(
-              () -> {
-                if (outline.size() < MAX_CORNERS) {
-                  outline.add(cursor.coordinatePair());
-                }
-              });
+          cursor.readArray(() -> {
+            if (outline.size() < MAX_CORNERS) {
+              outline.add(cursor.coordinatePair());
+            }
+          });
       default -> {}
     }
   }
@@ -85,8 +84,7 @@ final class GeometryFields {
   /** Returns the outline relative to the floor's origin. */
   Shape absoluteShape() throws IOException {
     List<Position> corners = corners().stream().map(corner -> corner.plus(position())).toList();
-    return new Shape(
-        corners.isEmpty() ? position() : Drawing.boundingBoxCentre(corners), corners);
+    return new Shape(corners.isEmpty() ? position() : Drawing.boundingBoxCentre(corners), corners);
   }
 
   private List<Position> corners() throws IOException {

@@ -55,17 +55,10 @@ public final class SeatListImporter {
    * @param onPlaces gets the number of places so far before they take memory, and may throw
    */
   public static ImportResult read(
-      DrawingImporter.Source source,
-      SeatListImportOptions options,
-      IntConsumer onPlaces) {
+      DrawingImporter.Source source, SeatListImportOptions options, IntConsumer onPlaces) {
     ImportErrors errors = new ImportErrors();
     try {
-      ParsedList drawn =
-          parseList(
-              TableFile.readBytes(source.open()),
-              options,
-              errors,
-              onPlaces);
+      ParsedList drawn = parseList(TableFile.readBytes(source.open()), options, errors, onPlaces);
       Venue venue = drawn == null || !errors.isEmpty() ? null : drawn.assembler.assemble();
       if (venue != null) {
         noteOverlaps(venue, errors);
@@ -102,10 +95,7 @@ public final class SeatListImporter {
 
   /** Null, with a fault, where it is not clear what the list says. */
   private static @Nullable ParsedList parseList(
-      byte[] bytes,
-      SeatListImportOptions options,
-      ImportErrors errors,
-      IntConsumer onPlaces)
+      byte[] bytes, SeatListImportOptions options, ImportErrors errors, IntConsumer onPlaces)
       throws IOException {
     String other = WrongFileDetector.describeIfNotTable(bytes);
     if (other != null) {
@@ -161,11 +151,10 @@ public final class SeatListImporter {
   private static TableFile withHiddenRowsInColumn(TableFile file) {
     return new TableFile(
         file.sheets().stream()
-            .map(
-                sheet ->
-                    sheet.hidden().isEmpty() || SpreadsheetSeatPlanReader.isPlan(sheet.lines())
-                        ? sheet
-                        : withHiddenRowsInColumn(sheet))
+            .map(sheet ->
+                sheet.hidden().isEmpty() || SpreadsheetSeatPlanReader.isPlan(sheet.lines())
+                    ? sheet
+                    : withHiddenRowsInColumn(sheet))
             .toList(),
         file.isBook(),
         file.guessed());
@@ -174,10 +163,9 @@ public final class SeatListImporter {
   private static NamedSheet withHiddenRowsInColumn(NamedSheet sheet) {
     int first = SeatListHeaderRow.find(sheet.lines());
     int guessed = first < 0 ? SeatListHeaderRow.guessHeaderIndex(sheet.lines()) : first;
-    return sheet.withHiddenRowsInColumn(
-        row ->
-            SeatListColumnMapping.of(row) != null
-                || (guessed >= 0 && row.equals(sheet.lines().get(guessed))));
+    return sheet.withHiddenRowsInColumn(row ->
+        SeatListColumnMapping.of(row) != null
+            || (guessed >= 0 && row.equals(sheet.lines().get(guessed))));
   }
 
   private static void reportHiddenRows(TableFile file, List<SheetRow> read, ImportErrors errors) {

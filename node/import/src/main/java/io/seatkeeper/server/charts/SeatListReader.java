@@ -124,10 +124,9 @@ final class SeatListReader {
     List<String> words = columns.optionValues(sheetRow.width());
     blockColumn =
         IntStream.range(0, sheetRow.width())
-            .filter(
-                at ->
-                    words.get(at).isEmpty()
-                        && SeatListColumnMapping.meaningOf(sheetRow.cell(at)) == Column.SECTION)
+            .filter(at ->
+                words.get(at).isEmpty()
+                    && SeatListColumnMapping.meaningOf(sheetRow.cell(at)) == Column.SECTION)
             .findFirst()
             .orElse(-1);
     return columns;

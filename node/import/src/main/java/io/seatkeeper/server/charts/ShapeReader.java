@@ -62,12 +62,11 @@ final class ShapeReader {
         cursor.readObject(this::sizeField);
       }
       case "polygon" ->
-          cursor.readObject(
-              field -> {
-                if (field.equals("points")) {
-                  points();
-                }
-              });
+          cursor.readObject(field -> {
+            if (field.equals("points")) {
+              points();
+            }
+          });
       default -> sizeField(name);
     }
   }
@@ -87,13 +86,12 @@ final class ShapeReader {
   }
 
   private void points() throws IOException {
-    cursor.readArray(
-        () -> {
-          Position point = cursor.position();
-          if (points.size() < MAX_POINTS) {
-            points.add(point);
-          }
-        });
+    cursor.readArray(() -> {
+      Position point = cursor.position();
+      if (points.size() < MAX_POINTS) {
+        points.add(point);
+      }
+    });
   }
 
   Shape shape() throws IOException {
@@ -153,5 +151,4 @@ final class ShapeReader {
         middle.x() + across * Math.cos(angle) - down * Math.sin(angle),
         middle.y() + across * Math.sin(angle) + down * Math.cos(angle));
   }
-
 }

@@ -96,8 +96,8 @@ final class EncodingRanking {
 
   /**
    * Returns the distinct cells that are not plain ASCII, one on each line. Tika reads only 16 KiB,
-   * which in a whole list can be nothing but seat numbers and email addresses. The spaces let
-   * it see where words begin and end.
+   * which in a whole list can be nothing but seat numbers and email addresses. The spaces let it
+   * see where words begin and end.
    */
   private static byte[] sample(byte[] bytes) {
     return CELL.matcher(new String(bytes, ISO_8859_1))

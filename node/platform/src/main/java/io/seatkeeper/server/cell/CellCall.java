@@ -123,9 +123,7 @@ public final class CellCall<Q extends Record, R extends Record> {
     if (!response.bool()) {
       throw Json.lenientType(Problem.class).fromJson(response.bytes()).toException();
     }
-    return new Response<>(
-        decode(responseType, response.bytes()),
-        response.number());
+    return new Response<>(decode(responseType, response.bytes()), response.number());
   }
 
   byte[] handle(byte[] request) throws InterruptedException {

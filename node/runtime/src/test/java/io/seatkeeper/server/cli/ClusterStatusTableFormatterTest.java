@@ -157,7 +157,10 @@ class ClusterStatusTableFormatterTest {
   void shouldNotBlameAClusterOfTwo() {
     List<PeerStatus.Peer> two = peers("n1", "n2");
     ObservedCluster cluster =
-        seen(null, node("n1", ReplicaRole.LEADER, "n1", two), node("n2", ReplicaRole.FOLLOWER, "n1", two));
+        seen(
+            null,
+            node("n1", ReplicaRole.LEADER, "n1", two),
+            node("n2", ReplicaRole.FOLLOWER, "n1", two));
 
     assertThat(ClusterStatusTableFormatter.formatMembers(cluster))
         .endsWith("main: stops when a voter is lost. Three voters survive that.");

@@ -99,7 +99,17 @@ class OverloadTest {
 
   @Test
   void shouldRefuseMoreRequestsThanItKeepsInMind() {
-    HttpBounds few = new HttpBounds(4, 1 << 20, 4, 30_000, 2000, 10, 0, HttpBounds.DEFAULT.idleMillis(), HttpBounds.DEFAULT.proxyIdleMillis());
+    HttpBounds few =
+        new HttpBounds(
+            4,
+            1 << 20,
+            4,
+            30_000,
+            2000,
+            10,
+            0,
+            HttpBounds.DEFAULT.idleMillis(),
+            HttpBounds.DEFAULT.proxyIdleMillis());
     TestServer busy = stalled(few);
     List<CompletableFuture<Response>> asked =
         IntStream.range(0, CALLERS).mapToObj(caller -> change(busy, caller)).toList();
@@ -113,11 +123,10 @@ class OverloadTest {
     assertThat(busy.get("/metrics").status()).isEqualTo(200);
     // One was begun before, three found a place, and the last look was refused, too.
     int refused = CALLERS - 3 + 1;
-    until(
-        () ->
-            busy.get("/metrics")
-                .body()
-                .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} " + refused));
+    until(() ->
+        busy.get("/metrics")
+            .body()
+            .contains("seatkeeper_refused_total{reason=\"requests-in-progress\"} " + refused));
     assertThat(busy.get("/metrics").body())
         .contains(
             "seatkeeper_http_requests_seconds_count{method=\"none\",route=\"none\",status=\"503\"} "
@@ -127,7 +136,18 @@ class OverloadTest {
   @Test
   void shouldServeOthersWhileACrowdWaitsForItsPlacesInLine() {
     int places = 8;
-    TestServer busy = stalled(new HttpBounds(places, 1 << 20, 4, 30_000, 2000, 10, 0, HttpBounds.DEFAULT.idleMillis(), HttpBounds.DEFAULT.proxyIdleMillis()));
+    TestServer busy =
+        stalled(
+            new HttpBounds(
+                places,
+                1 << 20,
+                4,
+                30_000,
+                2000,
+                10,
+                0,
+                HttpBounds.DEFAULT.idleMillis(),
+                HttpBounds.DEFAULT.proxyIdleMillis()));
     List<CompletableFuture<Response>> asked = new ArrayList<>();
     for (int joined = 1; joined <= 2 * places; joined++) {
       asked.add(CompletableFuture.supplyAsync(() -> join(busy), threads));

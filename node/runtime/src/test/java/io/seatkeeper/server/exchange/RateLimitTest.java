@@ -35,7 +35,15 @@ class RateLimitTest {
   @TempDir Path directory;
 
   private static RateLimits limits(Rate live, Rate test, Rate key) {
-    return new RateLimits(Rate.UNLIMITED, live, Rate.UNLIMITED, test, key, Rate.UNLIMITED, TrustedProxies.NONE, false);
+    return new RateLimits(
+        Rate.UNLIMITED,
+        live,
+        Rate.UNLIMITED,
+        test,
+        key,
+        Rate.UNLIMITED,
+        TrustedProxies.NONE,
+        false);
   }
 
   private TestServer start(Mode mode, RateLimits limits) {
@@ -276,7 +284,14 @@ class RateLimitTest {
   void shouldAdmitSoManyPurchasesAndFinishWhatWasBegun() {
     RateLimits limits =
         new RateLimits(
-            Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, Rate.UNLIMITED, new Rate(1, 2), TrustedProxies.NONE, false);
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            Rate.UNLIMITED,
+            new Rate(1, 2),
+            TrustedProxies.NONE,
+            false);
     try (TestServer server = start(Mode.TEST, limits).withoutRetries()) {
       server.createEvent("show");
       String token = (String) server.post("/v1/hold-tokens", "{}").json("holdToken");

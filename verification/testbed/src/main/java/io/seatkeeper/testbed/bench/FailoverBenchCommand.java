@@ -76,7 +76,8 @@ public final class FailoverBenchCommand implements Callable<Integer> {
     System.out.println("Starting " + nodes + " nodes ...");
     cluster.start();
     FailoverReport report =
-        FailoverBench.measure(cluster, runs, freeze, warmSeconds, diskWritesPerSecond, System.out::println);
+        FailoverBench.measure(
+            cluster, runs, freeze, warmSeconds, diskWritesPerSecond, System.out::println);
     System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }

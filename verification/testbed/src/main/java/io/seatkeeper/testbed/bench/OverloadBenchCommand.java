@@ -89,9 +89,9 @@ public final class OverloadBenchCommand implements Callable<Integer> {
   private int measure(NodeLauncher launcher)
       throws OnSaleException, IOException, InterruptedException {
     OverloadBench.Options options =
-        new OverloadBench.Options(
-            nodeCore, loadCore, warmSeconds, seconds, turns, 1, connections);
-    OverloadReport report = new OverloadBench(options, launcher, System.out::println).measure().medians();
+        new OverloadBench.Options(nodeCore, loadCore, warmSeconds, seconds, turns, 1, connections);
+    OverloadReport report =
+        new OverloadBench(options, launcher, System.out::println).measure().medians();
     System.out.println(report.text());
     return report.ok() ? ExitCode.OK : ExitCode.NOT_VERIFIED;
   }

@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param three three times as many people as buy the most seats
  * @param ten ten times as many, which needs a waiting room and has no targets
  */
-public record OverloadReport(int cores,  Phase three, Phase ten) {
+public record OverloadReport(int cores, Phase three, Phase ten) {
   private static final double OF_BEST = 0.85;
 
   /** The node's live heap and resident memory. */

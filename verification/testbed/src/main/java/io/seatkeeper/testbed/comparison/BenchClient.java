@@ -64,7 +64,8 @@ final class BenchClient {
     }
     firstSeat = random.nextInt(BenchVenueLayout.SEATS);
     // Another one: any of the others with the same chance.
-    secondSeat = (firstSeat + 1 + random.nextInt(BenchVenueLayout.SEATS - 1)) % BenchVenueLayout.SEATS;
+    secondSeat =
+        (firstSeat + 1 + random.nextInt(BenchVenueLayout.SEATS - 1)) % BenchVenueLayout.SEATS;
     return benchProtocol.encodeHold(this);
   }
 

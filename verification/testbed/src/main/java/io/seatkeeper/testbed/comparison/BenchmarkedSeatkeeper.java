@@ -19,17 +19,11 @@ import java.util.List;
  * of nodes.
  */
 record BenchmarkedSeatkeeper(
-    BenchmarkedSystemKind kind,
-    LocalCluster cluster,
-    String secretKey,
-    HttpClient health)
+    BenchmarkedSystemKind kind, LocalCluster cluster, String secretKey, HttpClient health)
     implements BenchmarkedSystem {
 
   static BenchmarkedSeatkeeper start(
-      BenchmarkedSystemKind kind,
-      int nodes,
-      ProgramClasspath build,
-      ShutdownCleanup cleanup)
+      BenchmarkedSystemKind kind, int nodes, ProgramClasspath build, ShutdownCleanup cleanup)
       throws IOException, OnSaleException, InterruptedException {
     LocalCluster cluster =
         NodeLauncher.inTemporaryFolder("seatkeeper-nodes-", cleanup)

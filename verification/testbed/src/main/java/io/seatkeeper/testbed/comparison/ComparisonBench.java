@@ -112,8 +112,7 @@ public final class ComparisonBench {
       return ComparisonLoadGenerator.measure(benchmarkedSystem, clients, firstNumber, seconds);
     } catch (IOException e) {
       throw new IOException(
-          benchmarkedSystem.kind()
-              + " could not be measured: " + e.getMessage(), e);
+          benchmarkedSystem.kind() + " could not be measured: " + e.getMessage(), e);
     }
   }
 
@@ -123,14 +122,10 @@ public final class ComparisonBench {
       case POSTGRES -> PostgresBenchProtocol.startServer(kind, 0, cleanup);
       case POSTGRES3 -> PostgresBenchProtocol.startServer(kind, 2, cleanup);
       case REDIS -> RedisServer.start(FreePort.any(), cleanup);
-      case SEATKEEPER1 ->
-          BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, cleanup);
-      case SEATKEEPER3 ->
-          BenchmarkedSeatkeeper.start(
-              kind, 3, ProgramClasspath.STARTERS, cleanup);
+      case SEATKEEPER1 -> BenchmarkedSeatkeeper.start(kind, 1, ProgramClasspath.STARTERS, cleanup);
+      case SEATKEEPER3 -> BenchmarkedSeatkeeper.start(kind, 3, ProgramClasspath.STARTERS, cleanup);
       case EARLIER -> BenchmarkedSeatkeeper.start(kind, 1, options.earlier(), cleanup);
-      case EARLIER3 ->
-          BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), cleanup);
+      case EARLIER3 -> BenchmarkedSeatkeeper.start(kind, 3, options.earlier(), cleanup);
     };
   }
 }

@@ -24,8 +24,7 @@ final class ComparisonLoadGenerator implements ClosedLoopDriver.Workload<BenchCl
   record Window(ClosedLoopDriver.Measurement load, LogEntryCost entry) {}
 
   private <R> ComparisonLoadGenerator(
-      BenchmarkedSystem system, BenchProtocol<R> protocol, int clients)
-      throws IOException {
+      BenchmarkedSystem system, BenchProtocol<R> protocol, int clients) throws IOException {
     this.protocol = protocol;
     this.driver =
         new ClosedLoopDriver<>(

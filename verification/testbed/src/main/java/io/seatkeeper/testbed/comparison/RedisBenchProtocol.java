@@ -45,8 +45,7 @@ final class RedisBenchProtocol implements BenchProtocol<ByteBuffer>, ResponsePar
     return encodeForSeats(scripts.release(), benchClient);
   }
 
-  private ByteBuffer encodeForSeats(
-      String script, BenchClient benchClient) {
+  private ByteBuffer encodeForSeats(String script, BenchClient benchClient) {
     writeCommand(
         buffer.clear(),
         "EVALSHA",

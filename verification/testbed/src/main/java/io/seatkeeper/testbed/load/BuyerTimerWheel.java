@@ -24,8 +24,7 @@ final class BuyerTimerWheel {
 
   /** Schedules a buyer for {@link Arrival#wakeNanos}, capped at the wheel's horizon. */
   void add(Arrival arrival) {
-    long due =
-        Math.clamp(Math.ceilDiv(arrival.wakeNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
+    long due = Math.clamp(Math.ceilDiv(arrival.wakeNanos, SLOT_NANOS), slot + 1, slot + SLOTS - 1);
     int at = (int) Math.floorMod(due, (long) SLOTS);
     arrival.next = slots[at];
     slots[at] = arrival;

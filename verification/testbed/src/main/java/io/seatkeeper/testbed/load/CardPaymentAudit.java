@@ -133,19 +133,18 @@ public record CardPaymentAudit(
       }
       after = "&after=" + page.getValue("next");
     } while (page.getValue("next") != null);
-    orders.forEach(
-        (reference, order) -> {
-          Map<String, Integer> bought = new HashMap<>();
-          for (Object each : order.getJsonArray("lines", new JsonArray())) {
-            JsonObject line = (JsonObject) each;
-            if (isPaid(order)) {
-              bought.merge(line.getString("label"), line.getInteger("quantity"), Integer::sum);
-            }
-          }
-          Map<String, Integer> has = booked.getOrDefault(reference, Map.of());
-          if (!has.equals(bought) && faults.size() < MAX_FAULTS) {
-            faults.add("%s has paid for %s and has %s".formatted(reference, bought, has));
-          }
-        });
+    orders.forEach((reference, order) -> {
+      Map<String, Integer> bought = new HashMap<>();
+      for (Object each : order.getJsonArray("lines", new JsonArray())) {
+        JsonObject line = (JsonObject) each;
+        if (isPaid(order)) {
+          bought.merge(line.getString("label"), line.getInteger("quantity"), Integer::sum);
+        }
+      }
+      Map<String, Integer> has = booked.getOrDefault(reference, Map.of());
+      if (!has.equals(bought) && faults.size() < MAX_FAULTS) {
+        faults.add("%s has paid for %s and has %s".formatted(reference, bought, has));
+      }
+    });
   }
 }

@@ -219,7 +219,8 @@ public final class EventSetup implements AutoCloseable {
    * @throws OnSaleException when the server does not report it
    */
   public boolean isOnSale(String event) throws OnSaleException, InterruptedException {
-    return "on-sale".equals(new JsonObject(read("/v1/events/" + event + "/sale")).getString("state"));
+    return "on-sale"
+        .equals(new JsonObject(read("/v1/events/" + event + "/sale")).getString("state"));
   }
 
   /**

@@ -71,8 +71,7 @@ final class LoadEventSupply implements AutoCloseable {
       String first = createEvent(setup, chart, run, 0);
       ClientVenueModel venue =
           ChartResponseParser.parse(setup.read("/v1/events/" + first + "/chart"));
-      LoadEventSupply shows =
-          new LoadEventSupply(setup, chart, run, shuffledSeatPairs(venue));
+      LoadEventSupply shows = new LoadEventSupply(setup, chart, run, shuffledSeatPairs(venue));
       shows.ahead.add(first);
       shows.created = 1;
       shows.wanted.release(AHEAD - 1);

@@ -67,10 +67,8 @@ public final class MultiEventLoadRun implements AutoCloseable {
    */
   public Result run() throws OnSaleException, InterruptedException {
     Map<String, CompletableFuture<SaleResult>> running = new LinkedHashMap<>();
-    sales.forEach(
-        (event, onSaleLoadRun) ->
-            running.put(
-                event, BackgroundTask.start("sale of " + event, onSaleLoadRun::sellAndVerify)));
+    sales.forEach((event, onSaleLoadRun) ->
+        running.put(event, BackgroundTask.start("sale of " + event, onSaleLoadRun::sellAndVerify)));
     List<SaleResult> endings = new ArrayList<>();
     Map<String, LoadReport> byEvent = new LinkedHashMap<>();
     for (Map.Entry<String, CompletableFuture<SaleResult>> each : running.entrySet()) {

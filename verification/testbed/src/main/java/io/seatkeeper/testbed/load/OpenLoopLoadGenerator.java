@@ -270,7 +270,9 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
           }
           arrival.payment =
               buyer.payWithTestCard(
-                  "{\"name\":\"Anna Keller\",\"mail\":\"buyer." + arrival.number + "@example.org\"}");
+                  "{\"name\":\"Anna Keller\",\"mail\":\"buyer."
+                      + arrival.number
+                      + "@example.org\"}");
           arrival.advanceTo(Arrival.Step.BOOKING);
           if (arrivals.atOnce() > 0) {
             arrival.dueNanos = nowNanos;
@@ -295,11 +297,7 @@ public final class OpenLoopLoadGenerator implements AutoCloseable {
       boolean booking = arrival.step == Arrival.Step.BOOKING;
       if (status == UNAVAILABLE || status == TOO_MANY) {
         recorder.recordRejection(
-            booking,
-            response.retryAfterSeconds() < 0,
-            takenNanos,
-            arrival.sentNanos,
-            nowNanos);
+            booking, response.retryAfterSeconds() < 0, takenNanos, arrival.sentNanos, nowNanos);
         LoadEventSupply.Pair seats = arrival.seats;
         if (!booking && seats != null) {
           loadEventSupply.returnSeatPair(seats);

@@ -27,7 +27,8 @@ public record SeatChoice(String members) {
 
   /** For purchases. The labels must need no escaping. */
   public static SeatChoice items(String first, String second) {
-    return new SeatChoice("\"items\":[{\"label\":\"" + first + "\"},{\"label\":\"" + second + "\"}]");
+    return new SeatChoice(
+        "\"items\":[{\"label\":\"" + first + "\"},{\"label\":\"" + second + "\"}]");
   }
 
   public static SeatChoice bestAvailable(int count) {

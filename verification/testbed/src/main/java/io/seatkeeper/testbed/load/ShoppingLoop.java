@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a buyer back until the sale is over. The buyer gets a token, holds chosen or best
- * available places, thinks, and then pays, changes their mind, abandons the hold or pays too late.
+ * Sends a buyer back until the sale is over. The buyer gets a token, holds chosen or best available
+ * places, thinks, and then pays, changes their mind, abandons the hold or pays too late.
  */
 final class ShoppingLoop implements Runnable {
   private static final int HOLD_ATTEMPTS = 4;
@@ -59,8 +59,7 @@ final class ShoppingLoop implements Runnable {
   /** A hold, with its deadline on this machine's clock. */
   private record ActiveHold(String token, List<ObjectQuantity> places, long deadlineNanos) {}
 
-  ShoppingLoop(
-      int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
+  ShoppingLoop(int number, String run, String event, Sale sale, ClusterTransport line, long seed) {
     this.number = number;
     this.run = run;
     this.buyer = SimulatedBuyer.withSecretKey(event, run + "-" + number);
@@ -155,7 +154,8 @@ final class ShoppingLoop implements Runnable {
       if (!best && wanted.isEmpty()) {
         return List.of();
       }
-      List<ObjectQuantity> held = best ? holdBest(token, party) : hold("hold", token, wanted, SeatChoice.objects(wanted));
+      List<ObjectQuantity> held =
+          best ? holdBest(token, party) : hold("hold", token, wanted, SeatChoice.objects(wanted));
       if (!held.isEmpty()) {
         return held;
       }

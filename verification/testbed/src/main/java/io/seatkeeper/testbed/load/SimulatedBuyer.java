@@ -106,7 +106,9 @@ public final class SimulatedBuyer {
   public LoadHttpRequest pay(JsonObject card, @Nullable String approval) {
     return postToOrder(
         "/payment",
-        "\"card\":" + card.encode() + (approval == null ? "" : ",\"approval\":\"" + approval + "\""));
+        "\"card\":"
+            + card.encode()
+            + (approval == null ? "" : ",\"approval\":\"" + approval + "\""));
   }
 
   /** Whether the response to a payment shows that it is complete. */
@@ -119,7 +121,8 @@ public final class SimulatedBuyer {
   }
 
   public LoadHttpRequest fetchTickets() {
-    return LoadHttpRequest.get(orderPath() + "/tickets" + (needsOrderKey ? "?key=" + orderKey : ""));
+    return LoadHttpRequest.get(
+        orderPath() + "/tickets" + (needsOrderKey ? "?key=" + orderKey : ""));
   }
 
   LoadHttpRequest cancelOrder() {

@@ -193,7 +193,8 @@ public final class SteadyHoldWorkload implements AutoCloseable {
         long madeNanos = 0;
         while (!closing && failure.get() == null) {
           long agedNanos = System.nanoTime() - madeNanos;
-          if (buyer.holdToken().isEmpty() || agedNanos > TimeUnit.MILLISECONDS.toNanos(RENEW_MILLIS)) {
+          if (buyer.holdToken().isEmpty()
+              || agedNanos > TimeUnit.MILLISECONDS.toNanos(RENEW_MILLIS)) {
             buyer.readHoldToken(send(buyer.requestHoldToken(HOLD_MILLIS)).body());
             madeNanos = System.nanoTime();
           }

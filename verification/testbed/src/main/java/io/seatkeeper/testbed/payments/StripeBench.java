@@ -80,7 +80,8 @@ final class StripeBench {
               .put("webhook", WEBHOOK_SECRET)
               .put("rateLimit", options.limit));
       setup.replace("/v1/payment-methods", JsonObject.of("methods", StripeRushLoad.OFFERED));
-      setup.importDrawing(CHART, BenchmarkVenue.drawing("Hall", 2 * StripeRushLoad.ORDERS_PER_EVENT));
+      setup.importDrawing(
+          CHART, BenchmarkVenue.drawing("Hall", 2 * StripeRushLoad.ORDERS_PER_EVENT));
     }
     Thread.sleep(APPLIED);
   }

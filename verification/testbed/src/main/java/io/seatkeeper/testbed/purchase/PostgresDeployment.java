@@ -41,12 +41,12 @@ final class PostgresDeployment implements Deployment {
   }
 
   /** With standbys, it is behind HAProxy. One JVM is all three backends, which costs it least. */
-  static PurchaseTarget startService(
-      PurchaseSystem system, int standbys, ShutdownCleanup cleanup)
+  static PurchaseTarget startService(PurchaseSystem system, int standbys, ShutdownCleanup cleanup)
       throws IOException, InterruptedException {
     ShopDatabase database = ShopDatabase.start(standbys, ThinService.SCHEMA, cleanup);
     int port = FreePort.any();
-    AttachedProcess service = cleanup.add(ThinService.startProcess(port, database, PostgresServer.POOL));
+    AttachedProcess service =
+        cleanup.add(ThinService.startProcess(port, database, PostgresServer.POOL));
     List<Long> proxies = List.of();
     if (standbys > 0) {
       List<String> backends = Collections.nCopies(HAPROXY_BACKENDS, "127.0.0.1:" + port);

@@ -122,8 +122,7 @@ public final class PurchaseBenchCommand implements Callable<Integer> {
         launcher -> {
           long before = FsyncProbe.durableWritesPerSecond(launcher.folder());
           List<PurchaseTarget> targets =
-              new PurchaseSetup(earlier, System.out::println)
-                  .start(wanted, launcher.cleanup());
+              new PurchaseSetup(earlier, System.out::println).start(wanted, launcher.cleanup());
           List<PurchaseReport> reports =
               new PurchaseBench(options, System.out::println).measure(targets);
           reports.forEach(report -> System.out.println(report.text()));

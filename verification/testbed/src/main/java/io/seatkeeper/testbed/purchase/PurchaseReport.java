@@ -77,15 +77,14 @@ public final class PurchaseReport {
   }
 
   void addLatencies(PurchaseSystem system, Map<PurchaseStep, Histogram> micros) {
-    micros.forEach(
-        (step, its) -> {
-          add(
-              new Key(system, step, Figure.P50_MILLIS),
-              its.getValueAtPercentile(50) / MICROS_PER_MILLI);
-          add(
-              new Key(system, step, Figure.P99_MILLIS),
-              its.getValueAtPercentile(99) / MICROS_PER_MILLI);
-        });
+    micros.forEach((step, its) -> {
+      add(
+          new Key(system, step, Figure.P50_MILLIS),
+          its.getValueAtPercentile(50) / MICROS_PER_MILLI);
+      add(
+          new Key(system, step, Figure.P99_MILLIS),
+          its.getValueAtPercentile(99) / MICROS_PER_MILLI);
+    });
   }
 
   private void add(Key key, double value) {

@@ -63,9 +63,8 @@ public record ScaleBench(int shards, int warmPurchases, int purchases, int turns
 
   private double[] millisAboveIdle(List<CpuMeter> selling, double[] idle) {
     return IntStream.range(0, idle.length)
-        .mapToDouble(
-            at ->
-                selling.get(at).microsEach(purchases) - idle[at] * selling.get(at).elapsedSeconds())
+        .mapToDouble(at ->
+            selling.get(at).microsEach(purchases) - idle[at] * selling.get(at).elapsedSeconds())
         .map(micros -> micros / MICROS_PER_MILLI)
         .toArray();
   }

@@ -39,8 +39,7 @@ final class PurchaseTables {
     EnumSet<PurchaseSystem> systems = EnumSet.copyOf(ONE_NODE);
     systems.addAll(THREE_NODES);
     List<PurchaseReport> reports =
-        new PurchaseSetup(null, run.progress())
-            .measure(systems, options, run.launcher().cleanup());
+        new PurchaseSetup(null, run.progress()).measure(systems, options, run.launcher().cleanup());
     PurchaseReport random = reports.getFirst();
     PurchaseReport best = reports.getLast();
     return List.of(

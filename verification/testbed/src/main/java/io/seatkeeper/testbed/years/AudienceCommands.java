@@ -179,15 +179,14 @@ final class AudienceCommands {
     BusinessRate rate = plan.rate();
     // One selection of all sold seats, since a view must not outlive the read.
     Selection sold =
-        shard.read(
-            view -> {
-              EventView stored = Objects.requireNonNull(view.eventByKey(event.key()));
-              return Selection.of(
-                  stored.event(),
-                  IntStream.range(0, rate.tickets())
-                      .map(seat -> stored.venue().indexOf(OrganiserRequests.seatLabel(seat)))
-                      .toArray());
-            });
+        shard.read(view -> {
+          EventView stored = Objects.requireNonNull(view.eventByKey(event.key()));
+          return Selection.of(
+              stored.event(),
+              IntStream.range(0, rate.tickets())
+                  .map(seat -> stored.venue().indexOf(OrganiserRequests.seatLabel(seat)))
+                  .toArray());
+        });
     for (int position = 0; position < rate.orders(); position++) {
       RequestKey key;
       OrderIds naming;

@@ -56,11 +56,9 @@ class ClientConnectionTest {
       LoadHttpResponse created = exchange(connection);
       assertThat(created).isEqualTo(new LoadHttpResponse(201, "\"t1\"", "", 0, "hällo"));
       assertThat(parser.closesConnection()).isFalse();
-      assertThat(exchange(connection))
-          .isEqualTo(new LoadHttpResponse(304, "\"t2\"", "c1", 0, ""));
+      assertThat(exchange(connection)).isEqualTo(new LoadHttpResponse(304, "\"t2\"", "c1", 0, ""));
       assertThat(exchange(connection).body()).isEqualTo("abc0123456789");
-      assertThat(exchange(connection))
-          .isEqualTo(new LoadHttpResponse(503, "", "", 2000, ""));
+      assertThat(exchange(connection)).isEqualTo(new LoadHttpResponse(503, "", "", 2000, ""));
       assertThat(exchange(connection).body()).isEqualTo(longBody);
       assertThat(parser.closesConnection()).isTrue();
     }
@@ -81,8 +79,7 @@ class ClientConnectionTest {
       })
   void shouldReportWhatIsNoWholeAnswer(String text) throws Exception {
     try (ClientConnection connection = connectionThatReads(List.of(text), 100_000)) {
-      assertThatExceptionOfType(IOException.class)
-          .isThrownBy(() -> exchange(connection));
+      assertThatExceptionOfType(IOException.class).isThrownBy(() -> exchange(connection));
     }
   }
 
@@ -101,7 +98,8 @@ class ClientConnectionTest {
   }
 
   /** Connects to a server that answers each byte with the next text, in pieces, and hangs up. */
-  private static ClientConnection connectionThatReads(List<String> texts, int piece) throws IOException {
+  private static ClientConnection connectionThatReads(List<String> texts, int piece)
+      throws IOException {
     ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     CompletableFuture<Void> said =
         CompletableFuture.runAsync(
@@ -126,7 +124,6 @@ class ClientConnectionTest {
             command -> Thread.ofVirtual().start(command));
     assertThat(said).isNotNull();
     return ClientConnection.open(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort()),
-        1_000);
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), server.getLocalPort()), 1_000);
   }
 }

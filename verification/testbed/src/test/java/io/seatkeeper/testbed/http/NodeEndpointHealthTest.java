@@ -6,7 +6,8 @@ import java.net.URI;
 import org.junit.jupiter.api.Test;
 
 class NodeEndpointHealthTest {
-  private final NodeEndpointHealth node = new NodeEndpointHealth(URI.create("http://127.0.0.1:1"), "");
+  private final NodeEndpointHealth node =
+      new NodeEndpointHealth(URI.create("http://127.0.0.1:1"), "");
 
   @Test
   void shouldNotPassForLostWhileItAnswersOthers() {

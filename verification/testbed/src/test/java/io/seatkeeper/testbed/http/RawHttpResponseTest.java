@@ -10,8 +10,7 @@ import org.junit.jupiter.api.Test;
 class RawHttpResponseTest {
   private static final String BODY = "{\"holdToken\":\"abc-_1\",\"remainingMillis\":5}";
   private static final String TOKEN =
-      "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\ncontent-length: 42\r\n\r\n"
-          + BODY;
+      "HTTP/1.1 201 Created\r\nContent-Type: application/json\r\ncontent-length: 42\r\n\r\n" + BODY;
   private static final String BUSY =
       "HTTP/1.1 503 Service Unavailable\r\nRetry-After: 12\r\nContent-Length: 2\r\n\r\n{}";
 

@@ -65,7 +65,17 @@ class OpenLoopLoadGeneratorTest {
 
   @Test
   void shouldLetPeopleComeBackWhoWereTurnedAway() throws Exception {
-    HttpBounds few = new HttpBounds(8, 1 << 20, 4, 30_000, 2000, 10, 0, HttpBounds.DEFAULT.idleMillis(), HttpBounds.DEFAULT.proxyIdleMillis());
+    HttpBounds few =
+        new HttpBounds(
+            8,
+            1 << 20,
+            4,
+            30_000,
+            2000,
+            10,
+            0,
+            HttpBounds.DEFAULT.idleMillis(),
+            HttpBounds.DEFAULT.proxyIdleMillis());
     try (TestServer node = node(few);
         OpenLoopLoadGenerator generator = open(node, 32)) {
       OpenLoopStatistics statistics = generator.runClosedLoop(32, 4);

@@ -131,10 +131,9 @@ public final class EmbedHandler implements Handler<HttpServerRequest> {
   private static Content card(Optional<PricedListing> event, EventListingTexts words) {
     return event
         .map(found -> new Content(200, Map.of("card", EventCard.of(found, words))))
-        .orElseGet(
-            () ->
-                Content.notice(
-                    404, words.text("shows.embedUnknown"), words.text("shows.embedUnknownHint")));
+        .orElseGet(() ->
+            Content.notice(
+                404, words.text("shows.embedUnknown"), words.text("shows.embedUnknownHint")));
   }
 
   private static Content list(

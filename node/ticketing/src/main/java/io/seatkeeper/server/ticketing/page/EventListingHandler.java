@@ -120,11 +120,10 @@ final class EventListingHandler {
     withListings(
         source
             .listings()
-            .thenCompose(
-                local ->
-                    local.isEmpty()
-                        ? source.listingsOfAllCells()
-                        : CompletableFuture.completedStage(local)),
+            .thenCompose(local ->
+                local.isEmpty()
+                    ? source.listingsOfAllCells()
+                    : CompletableFuture.completedStage(local)),
         shows ->
             then.accept(
                 shows.isEmpty()

@@ -128,15 +128,24 @@ public final class EventListingPage {
     int page = query.page();
     int pages = EventListingQuery.pageCount(matching.size());
     return Map.of(
-        "isList", true,
-        "searchable", matching.size() >= MIN_SEARCHED || !query.search().isEmpty(),
-        "search", query.search(),
-        "maxSearchLength", EventListingQuery.MAX_SEARCH_CHARACTERS,
-        "source", hiddenFields(query.source()),
-        "months", byMonth(query.pageOf(matching), words, query.source()),
-        "paged", pages > 1,
-        "previousUrl", page == 1 ? "" : query.pageUrl(page - 1),
-        "nextUrl", page == pages ? "" : query.pageUrl(page + 1));
+        "isList",
+        true,
+        "searchable",
+        matching.size() >= MIN_SEARCHED || !query.search().isEmpty(),
+        "search",
+        query.search(),
+        "maxSearchLength",
+        EventListingQuery.MAX_SEARCH_CHARACTERS,
+        "source",
+        hiddenFields(query.source()),
+        "months",
+        byMonth(query.pageOf(matching), words, query.source()),
+        "paged",
+        pages > 1,
+        "previousUrl",
+        page == 1 ? "" : query.pageUrl(page - 1),
+        "nextUrl",
+        page == pages ? "" : query.pageUrl(page + 1));
   }
 
   private static List<Map<String, String>> hiddenFields(OrderSource source) {
@@ -176,11 +185,10 @@ public final class EventListingPage {
     PublicEventListing show = bestDate(dates);
     PublicEventListing cheapest =
         dates.stream()
-            .filter(
-                date ->
-                    date.sale() == show.sale()
-                        && date.currency().equals(show.currency())
-                        && date.minAmount() >= 0)
+            .filter(date ->
+                date.sale() == show.sale()
+                    && date.currency().equals(show.currency())
+                    && date.minAmount() >= 0)
             .min(Comparator.comparingLong(PublicEventListing::minAmount))
             .orElse(show);
     return new ProductionCard(
@@ -199,15 +207,14 @@ public final class EventListingPage {
   private static PublicEventListing bestDate(List<PublicEventListing> dates) {
     return Collections.min(
         dates,
-        Comparator.comparingInt(
-            date ->
-                switch (date.sale()) {
-                  case ON_SALE -> 0;
-                  case ANNOUNCED, NOT_YET, PAUSED -> 1;
-                  case SOLD_OUT -> 2;
-                  case OVER -> 3;
-                  case CALLED_OFF -> 4;
-                }));
+        Comparator.comparingInt(date ->
+            switch (date.sale()) {
+              case ON_SALE -> 0;
+              case ANNOUNCED, NOT_YET, PAUSED -> 1;
+              case SOLD_OUT -> 2;
+              case OVER -> 3;
+              case CALLED_OFF -> 4;
+            }));
   }
 
   private static List<DateLink> dateLinks(

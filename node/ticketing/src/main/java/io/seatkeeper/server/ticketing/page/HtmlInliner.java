@@ -49,21 +49,21 @@ record HtmlInliner(HtmlTemplate template, Map<String, String> inlined, String po
     template =
         STYLES
             .matcher(template)
-            .replaceFirst(
-                links -> {
-                  inlined.put(
-                      "style",
-                      FILE.matcher(links.group())
-                          .results()
-                          .map(link -> read.apply(link.group()))
-                          .collect(Collectors.joining()));
-                  return "<style>{{{style}}}</style>\n";
-                });
+            .replaceFirst(links -> {
+              inlined.put(
+                  "style",
+                  FILE.matcher(links.group())
+                      .results()
+                      .map(link -> read.apply(link.group()))
+                      .collect(Collectors.joining()));
+              return "<style>{{{style}}}</style>\n";
+            });
     template =
         FILE.matcher(template)
             .replaceAll(file -> folder + file.group().substring(StaticFiles.PAGE.length()))
             .replace(ROOT, ROOT + "{{>pages/theme-attributes}}")
-            .replace(ENTRY, "<script type=\"module\">{{{start}}}</script>\n" + texts + "\n" + ENTRY);
+            .replace(
+                ENTRY, "<script type=\"module\">{{{start}}}</script>\n" + texts + "\n" + ENTRY);
     return withPolicy(HtmlTemplate.of(template), inlined);
   }
 

@@ -271,13 +271,12 @@ public final class PageHandler implements Handler<HttpServerRequest> {
 
   private void withAccess(HttpServerRequest request, String event, Consumer<Access> then) {
     Future.fromCompletionStage(audience.accessOf(request, event), Vertx.currentContext())
-        .onComplete(
-            found -> {
-              if (found.failed() || found.result() == Access.PRIVATE) {
-                request.response().putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
-              }
-              then.accept(found.succeeded() ? found.result() : Access.HIDDEN);
-            });
+        .onComplete(found -> {
+          if (found.failed() || found.result() == Access.PRIVATE) {
+            request.response().putHeader(HttpHeaders.CACHE_CONTROL, CacheHeaders.NEVER);
+          }
+          then.accept(found.succeeded() ? found.result() : Access.HIDDEN);
+        });
   }
 
   /**

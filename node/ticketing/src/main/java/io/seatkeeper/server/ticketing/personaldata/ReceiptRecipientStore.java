@@ -57,12 +57,7 @@ public final class ReceiptRecipientStore {
     /** The recipient as a stand-in, for an order without a stored buyer. */
     PersonalDataStore.StoredBuyer asBuyer() {
       Buyer buyer =
-          Buyer.ofPaidOrder(
-              recipient.event,
-              recipient.order,
-              recipient.name,
-              recipient.mail,
-              "");
+          Buyer.ofPaidOrder(recipient.event, recipient.order, recipient.name, recipient.mail, "");
       return new PersonalDataStore.StoredBuyer(group, 0, endsWallMillis, buyer);
     }
   }

@@ -52,9 +52,8 @@ public record Readiness(boolean serving, String reason) {
     return node.shards().stream()
         .filter(shard -> readiness.ready() && !shard.hasCaughtUp())
         .findFirst()
-        .map(
-            shard ->
-                new Readiness(true, shard.name() + " has had no leader since this node started."))
+        .map(shard ->
+            new Readiness(true, shard.name() + " has had no leader since this node started."))
         .orElseGet(() -> readiness.ready() ? ofPersonalData(node) : readiness);
   }
 
@@ -124,7 +123,9 @@ public record Readiness(boolean serving, String reason) {
   }
 
   private static boolean followsOtherLeader(PeerStatus.Log log, String self) {
-    return log.role() == ReplicaRole.FOLLOWER && !log.leader().isEmpty() && !log.leader().equals(self);
+    return log.role() == ReplicaRole.FOLLOWER
+        && !log.leader().isEmpty()
+        && !log.leader().equals(self);
   }
 
   /** Whether this node's state allows another node to be stopped. */

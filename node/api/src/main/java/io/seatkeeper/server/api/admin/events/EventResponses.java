@@ -27,8 +27,7 @@ public final class EventResponses {
       @ApiDoc("The number of places: objects plus the capacities of areas.") long seats,
       @ApiDoc("Whether it stopped selling because an invariant was violated.") boolean fenced,
       @ApiDoc(value = "When it was created, for display.", format = "date-time") String createdAt,
-      @ApiDoc("The state of the sale.")
-          SaleState saleState,
+      @ApiDoc("The state of the sale.") SaleState saleState,
       @ApiDoc(
               "Whether the sale is stopped for everyone, including the shop's servers. If so, the"
                   + " state is paused.")

@@ -223,11 +223,11 @@ final class GuestBooker {
         PersonalDataChange.ANY_REVISION,
         retention.endWallMillis(metadata.workspace(), metadata.key(), true),
         Buyer.ofPaidOrder(
-            metadata.key(),
-            listed.naming().reference(),
-            party.name(),
-            party.mail(),
-            party.language().isEmpty() ? options.language : party.language())
+                metadata.key(),
+                listed.naming().reference(),
+                party.name(),
+                party.mail(),
+                party.language().isEmpty() ? options.language : party.language())
             .withMails(before));
   }
 
@@ -241,11 +241,10 @@ final class GuestBooker {
     for (ImportedOrder.Correction each : imported.corrections()) {
       OrderService.LoadedOrder order = orders.find(event, imported.order.reference());
       Problem rejection =
-          rejectionOf(
-              () ->
-                  each.taken().isEmpty()
-                      ? operations.removePlaces(order, each.returned())
-                      : operations.exchangeFreeTickets(order, each.returned(), each.taken()));
+          rejectionOf(() ->
+              each.taken().isEmpty()
+                  ? operations.removePlaces(order, each.returned())
+                  : operations.exchangeFreeTickets(order, each.returned(), each.taken()));
       if (rejection != null) {
         return rejection;
       }

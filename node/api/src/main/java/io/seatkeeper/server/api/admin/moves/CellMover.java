@@ -105,10 +105,8 @@ public final class CellMover {
         cells.directory().active().stream()
             .filter(cell -> cell.name().equals(cellName))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new PeerRefusedException(
-                        "There is no cell " + cellName + ". See 'admin cells'."));
+            .orElseThrow(() ->
+                new PeerRefusedException("There is no cell " + cellName + ". See 'admin cells'."));
     ShardPlacementView placed = log.placement(group);
     if (placed == null && cells.directory().isPrimary()) {
       throw new PeerRefusedException(

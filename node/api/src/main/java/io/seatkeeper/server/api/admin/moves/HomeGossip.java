@@ -64,12 +64,7 @@ final class HomeGossip implements CommandDispatcher.BeforeCommand, CellAttachmen
   HomeGossip(Cells cells, MoveLog log) {
     this.cells = cells;
     this.log = log;
-    this.tell =
-        cells.define(
-            "tell-homes",
-            Homes.class,
-            Homes.class,
-            this::learn);
+    this.tell = cells.define("tell-homes", Homes.class, Homes.class, this::learn);
     this.ask = cells.define(ASK, Empty.class, Homes.class, _ -> homes(home -> home.epoch > 1));
     this.askExpected =
         cells.define(

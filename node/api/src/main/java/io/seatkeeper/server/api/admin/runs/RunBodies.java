@@ -58,8 +58,7 @@ public final class RunBodies {
       @ApiDoc("The state of the sale, as in the event.") String saleState,
       @ApiDoc("Whether the sale is stopped for everyone.") boolean saleStopped,
       @ApiDoc("Whether it stopped selling because an invariant was violated.") boolean fenced,
-      @ApiDoc("Why changes to the run skip it; absent if they do not.")
-          @Nullable DateLock locked,
+      @ApiDoc("Why changes to the run skip it; absent if they do not.") @Nullable DateLock locked,
       @ApiDoc("The number of places.") long seats,
       @ApiDoc("Sold places.") long booked,
       @ApiDoc("Held places.") long held,

@@ -154,14 +154,13 @@ final class RunDateReader {
           .forEach((currency, revenue) -> captured.put(currency, revenue.captured()));
     }
     List<PaidAmount> paid = captured.entrySet().stream().map(PaidAmount::of).toList();
-    return event.read(
-        (_, seen) ->
-            new Figures(
-                header,
-                seen.venue().seatCount(),
-                seen.counts(),
-                PublicSaleInventory.of(seen).free(),
-                paid,
-                PriceRange.of(prices)));
+    return event.read((_, seen) ->
+        new Figures(
+            header,
+            seen.venue().seatCount(),
+            seen.counts(),
+            PublicSaleInventory.of(seen).free(),
+            paid,
+            PriceRange.of(prices)));
   }
 }

@@ -27,8 +27,6 @@ enum RunSetting {
   }
 
   static List<String> apiNames(Set<RunSetting> settings) {
-    return settings.stream()
-        .map(ApiNames::of)
-        .toList();
+    return settings.stream().map(ApiNames::of).toList();
   }
 }

@@ -43,11 +43,10 @@ record SeatsioRequest(JsonObject json) {
       HttpMethod method, String path, CellRouting cells, Endpoint.Blocking endpoint) {
     String template = SeatsioWire.PREFIX + path;
     Endpoint checked =
-        Endpoint.blocking(
-            exchange -> {
-              requireOwnWorkspace(exchange);
-              return endpoint.respond(exchange);
-            });
+        Endpoint.blocking(exchange -> {
+          requireOwnWorkspace(exchange);
+          return endpoint.respond(exchange);
+        });
     RouteScope scope = RouteScope.EVENT.fits(template) ? RouteScope.EVENT : RouteScope.WORKSPACE;
     RouteBuilder route =
         method.equals(HttpMethod.GET)
@@ -75,9 +74,7 @@ record SeatsioRequest(JsonObject json) {
   static Object body(Exchange exchange) throws IOException {
     try (InputStream body = exchange.body().open()) {
       Object value =
-          exchange.body().isEmpty()
-              ? null
-              : Json.decodeValue(JsonBody.decode(body.readAllBytes()));
+          exchange.body().isEmpty() ? null : Json.decodeValue(JsonBody.decode(body.readAllBytes()));
       if (!UTF_8.newEncoder().canEncode(Json.encode(value))) {
         throw rejection("A string in the body contains an unpaired surrogate. Send valid Unicode.");
       }

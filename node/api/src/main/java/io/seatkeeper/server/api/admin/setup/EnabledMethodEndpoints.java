@@ -64,8 +64,7 @@ final class EnabledMethodEndpoints {
       @Nullable Capabilities capabilities,
       @Nullable AccountException failure) {}
 
-  EnabledMethodEndpoints(
-      DocumentStore<EnabledMethods> store, MerchantAccountMonitor monitor) {
+  EnabledMethodEndpoints(DocumentStore<EnabledMethods> store, MerchantAccountMonitor monitor) {
     this.store = store;
     this.monitor = monitor;
   }

@@ -42,9 +42,7 @@ public final class StaffFeature extends ApiFeature {
             context.proxies(),
             context.time());
     addRoutes(
-        new StaffEndpoints(
-                context.personalData(), context.time(), store, emails, keys)
-            .routes());
+        new StaffEndpoints(context.personalData(), context.time(), store, emails, keys).routes());
     addRoutes(
         new PasswordEndpoints(store, login, emails, context.time(), mails.mailGuard()).routes());
     addRoutes(

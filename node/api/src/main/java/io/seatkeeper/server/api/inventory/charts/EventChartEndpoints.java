@@ -52,8 +52,7 @@ public final class EventChartEndpoints {
   @ApiDoc
   public record NewCapacity(
       @ApiDoc("The area's label.") @FieldLimits(min = 1) String label,
-      @ApiDoc("The number of places.")
-          @FieldLimits(min = 1, max = DrawingLimits.MAX_AREA_CAPACITY)
+      @ApiDoc("The number of places.") @FieldLimits(min = 1, max = DrawingLimits.MAX_AREA_CAPACITY)
           int capacity) {}
 
   @Json

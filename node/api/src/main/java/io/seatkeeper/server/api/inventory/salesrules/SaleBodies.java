@@ -34,8 +34,7 @@ public final class SaleBodies {
   @io.avaje.jsonb.Json
   @ResponseSchema(schemaName = "EventSale", writesNulls = true)
   public record Sale(
-      @ApiDoc("The state of the sale.")
-          SaleState state,
+      @ApiDoc("The state of the sale.") SaleState state,
       @ApiDoc("Whether it has ever been on general sale.") boolean opened,
       @ApiDoc(
               value = "When the general sale starts or started; null if no time is scheduled.",

@@ -93,10 +93,7 @@ public final class TierBodies {
           @Nullable Integer remaining) {
 
     static TypeAvailability of(TicketType type, TierAvailability tiers) {
-      return new TypeAvailability(
-          type.key(),
-          tiers.status(type),
-          tiers.remaining(type));
+      return new TypeAvailability(type.key(), tiers.status(type), tiers.remaining(type));
     }
   }
 }

@@ -144,7 +144,9 @@ public final class QueueBodies {
             .toList();
     QueueSupplementalSettings notes = data.settings();
     return new Line(
-        data.cancellationNote() == null ? queueState(event, room, nowMillis, free) : QueueState.OVER,
+        data.cancellationNote() == null
+            ? queueState(event, room, nowMillis, free)
+            : QueueState.OVER,
         room.joinedCount(),
         room.calledCount(),
         millisUntil(opensAt, settings.opensBeforeMillis(), nowMillis),
@@ -195,7 +197,9 @@ public final class QueueBodies {
     if (sale == SaleState.SCHEDULED) {
       return QueueState.DRAWN;
     }
-    return free == 0 ? QueueState.SOLD_OUT : room.policy().paused() ? QueueState.PAUSED : QueueState.MOVING;
+    return free == 0
+        ? QueueState.SOLD_OUT
+        : room.policy().paused() ? QueueState.PAUSED : QueueState.MOVING;
   }
 
   private static @Nullable Long millisUntil(long opensAt, long beforeMillis, long nowMillis) {

@@ -114,9 +114,8 @@ public final class QueueStatusCache {
       return;
     }
     var _ =
-        making.whenComplete(
-            (made, failure) ->
-                exchange.loop().post(() -> deliverStatus(exchange, key, made, failure, callback)));
+        making.whenComplete((made, failure) ->
+            exchange.loop().post(() -> deliverStatus(exchange, key, made, failure, callback)));
   }
 
   private void deliverStatus(
@@ -166,13 +165,12 @@ public final class QueueStatusCache {
     ShardSnapshot seen =
         event
             .shard()
-            .read(
-                view -> {
-                  EventView found = view.event(event.number());
-                  return found == null
-                      ? null
-                      : ShardSnapshot.of(found, data, Math.max(now, view.wallMillis()), slot);
-                });
+            .read(view -> {
+              EventView found = view.event(event.number());
+              return found == null
+                  ? null
+                  : ShardSnapshot.of(found, data, Math.max(now, view.wallMillis()), slot);
+            });
     if (seen == null) {
       events.evict(event);
       throw Problems.eventUnknown(key).toException();

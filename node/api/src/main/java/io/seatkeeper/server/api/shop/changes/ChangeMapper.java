@@ -46,11 +46,10 @@ final class ChangeMapper {
   private final EventAuditLog auditLog;
   private final Map<Integer, ChangeFeedEvent> events = new ConcurrentHashMap<>();
   private final Map<Integer, Venue> venues = BoundedCache.of(MAX_CACHED_VENUES);
-  
+
   /** A miss rereads an event's whole audit log, so the newest entries must stay. */
   private final Map<Integer, OrderStateHistory> histories =
       Collections.synchronizedMap(BoundedMap.lru(MAX_CACHED_EVENTS));
-
 
   ChangeMapper(EventArchive archive, EventAuditLog auditLog, CellMoves moves) {
     this.moves = moves;
@@ -292,10 +291,9 @@ final class ChangeMapper {
       Shard likely, Change change, String reference) {
     return Optional.ofNullable(findOrder(likely, change, reference))
         .map(DepartedEvent.Order::of)
-        .or(
-            () ->
-                Optional.ofNullable(findDeparted(change.event()))
-                    .map(event -> event.orders().get(reference)));
+        .or(() ->
+            Optional.ofNullable(findDeparted(change.event()))
+                .map(event -> event.orders().get(reference)));
   }
 
   /** Valid until any move enters another phase. */

@@ -28,10 +28,7 @@ public final class CheckoutEndpoints {
   private final TimeSource time;
   private final DocumentStore<CheckoutSettings> store;
 
-  CheckoutEndpoints(
-      EventDirectory events,
-      TimeSource time,
-      DocumentStore<CheckoutSettings> store) {
+  CheckoutEndpoints(EventDirectory events, TimeSource time, DocumentStore<CheckoutSettings> store) {
     this.events = events;
     this.time = time;
     this.store = store;

@@ -34,7 +34,8 @@ public final class CheckoutFeature extends ApiFeature {
     settings = context.stores().of(CheckoutBodies.SETTINGS);
     PersonalDataStore personalData = context.personalData();
     checkoutForm = new CheckoutForm(settings, receipts.sellers(), context.time());
-    AddressLimit addressLimit = new AddressLimit(orders.service(), personalData, orders.retention());
+    AddressLimit addressLimit =
+        new AddressLimit(orders.service(), personalData, orders.retention());
     addMoveParticipant(new LegacyPurchaseBackfill(personalData));
     checkoutGuard = new CheckoutGuard(settings, receipts.sellers(), personalData, addressLimit);
     consents =
@@ -46,9 +47,7 @@ public final class CheckoutFeature extends ApiFeature {
             orders.retention(),
             appearance.profiles(),
             texts.pageTexts());
-    endpoints =
-        new CheckoutEndpoints(
-            context.events(), context.time(), settings);
+    endpoints = new CheckoutEndpoints(context.events(), context.time(), settings);
     addRoutes(endpoints.routes());
     addRoutes(new ConsentEndpoints(consents, exportsOf(context)).routes());
     addRoutes(

@@ -117,9 +117,7 @@ final class OrderNotificationRule {
     if (before == null) {
       return new DueMail(kind, 1);
     }
-    return news && before.state() == MailState.SENT
-        ? new DueMail(kind, before.number() + 1)
-        : null;
+    return news && before.state() == MailState.SENT ? new DueMail(kind, before.number() + 1) : null;
   }
 
   private static @Nullable DueMail dueTicketMail(OrderView order, Buyer buyer) {
@@ -166,8 +164,7 @@ final class OrderNotificationRule {
     BuyerMail tickets = buyer.latestMail(NotificationService.TICKETS);
     if (changes.isEmpty()
         || tickets == null
-        || !(tickets.state() == MailState.SENT
-            || NotificationService.areTicketsHeldBack(buyer))) {
+        || !(tickets.state() == MailState.SENT || NotificationService.areTicketsHeldBack(buyer))) {
       return null;
     }
     BuyerMail before = buyer.latestMail(kind);
@@ -216,10 +213,9 @@ final class OrderNotificationRule {
   static NotifiedState notifiedStateOf(OrderView order) {
     String places =
         order.lines().stream()
-            .map(
-                line ->
-                    "%d/%d/%s/%d"
-                        .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
+            .map(line ->
+                "%d/%d/%s/%d"
+                    .formatted(line.event(), line.object(), line.ticketType(), line.quantity()))
             .collect(Collectors.joining(" "));
     long extended = order.annotations().extendedUntilWallMillis();
     String terms =

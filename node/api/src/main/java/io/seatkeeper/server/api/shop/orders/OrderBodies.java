@@ -58,8 +58,7 @@ public final class OrderBodies {
       @ApiDoc("The human-readable order reference: XXXX-XXXX.") String order,
       @ApiDoc("The key of the order's first event.") String event,
       @ApiDoc("The display name.") String eventName,
-      @ApiDoc("The order's state.")
-          OrderState state,
+      @ApiDoc("The order's state.") OrderState state,
       @ApiDoc("The order's tickets.") List<Line> lines,
       @ApiDoc("Booking fee for the order, in minor units.") long orderFee,
       @ApiDoc("The order total, in minor units.") long total,

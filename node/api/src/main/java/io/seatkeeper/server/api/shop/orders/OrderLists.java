@@ -220,9 +220,7 @@ public final class OrderLists {
     throw Problems.invalidQuery(
         "state",
         "The parameter state must be one of "
-            + Stream.of(OrderState.values())
-                .map(ApiNames::of)
-                .collect(Collectors.joining(", "))
+            + Stream.of(OrderState.values()).map(ApiNames::of).collect(Collectors.joining(", "))
             + ".");
   }
 

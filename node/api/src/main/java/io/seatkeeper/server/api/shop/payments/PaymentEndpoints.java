@@ -221,7 +221,11 @@ public final class PaymentEndpoints {
     CompletableFuture<Standing> result =
         payments.pay(name, card, offeredMethods(found, body), approval, key);
     return new PendingPayment(
-        found.event().key(), found.order().reference(), paysDifference, result, timeoutMillis(name));
+        found.event().key(),
+        found.order().reference(),
+        paysDifference,
+        result,
+        timeoutMillis(name));
   }
 
   /** A payment that has started continues, even if its method has been disabled since. */

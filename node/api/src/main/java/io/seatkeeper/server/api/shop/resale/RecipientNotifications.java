@@ -84,13 +84,11 @@ final class RecipientNotifications implements ContactMails.Audience {
       }
     }
     return byAddress.values().stream()
-        .map(
-            stored ->
-                new ContactMails.Holder(
-                    normalisedAddress(stored),
-                    transfers.lastMail(stored, kind),
-                    number ->
-                        transfers.notificationChanges(stored, stored.recipient(), kind, number)))
+        .map(stored ->
+            new ContactMails.Holder(
+                normalisedAddress(stored),
+                transfers.lastMail(stored, kind),
+                number -> transfers.notificationChanges(stored, stored.recipient(), kind, number)))
         .toList();
   }
 
@@ -135,10 +133,9 @@ final class RecipientNotifications implements ContactMails.Audience {
     List<StoredRecipient> all = recipients.findByAddress(workspace, address);
     if (!all.isEmpty()
         && all.stream()
-            .allMatch(
-                each ->
-                    time.millis() - each.recipient().notified().getOrDefault(LINKS, 0L)
-                        > pause.toMillis())) {
+            .allMatch(each ->
+                time.millis() - each.recipient().notified().getOrDefault(LINKS, 0L)
+                    > pause.toMillis())) {
       personalData.apply(
           transfers.notificationChanges(
               all.getFirst(), all.getFirst().recipient(), LINKS, time.millis()));
@@ -276,10 +273,9 @@ final class RecipientNotifications implements ContactMails.Audience {
   /** Returns the changes that set the end of retention for an event's recipients. */
   Stream<PersonalDataChange> retentionChanges(EventMetadata event, long endsWallMillis) {
     return recipients.findByGroup(event.workspace(), event.group()).stream()
-        .filter(
-            stored ->
-                stored.recipient().event().equals(event.key())
-                    && stored.endsWallMillis() != endsWallMillis)
+        .filter(stored ->
+            stored.recipient().event().equals(event.key())
+                && stored.endsWallMillis() != endsWallMillis)
         .map(stored -> stored.replaceChange(stored.recipient(), endsWallMillis));
   }
 }

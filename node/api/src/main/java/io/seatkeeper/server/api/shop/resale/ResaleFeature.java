@@ -105,8 +105,7 @@ public final class ResaleFeature extends ApiFeature {
     mails.contactMails().addAudience(recipients);
     mails.contactMails().addAudience(new WaitingFans(lists, contacts, context.time()));
     addRoutes(
-        new ResaleSettingsEndpoints(
-                context.mail(), context.events(), tickets.resalePolicy(), lists)
+        new ResaleSettingsEndpoints(context.mail(), context.events(), tickets.resalePolicy(), lists)
             .routes());
     addRoutes(
         new WaitingListEndpoints(

@@ -128,13 +128,12 @@ final class ResaleSettingsEndpoints {
       }
     }
     return IntStream.range(0, categories.size())
-        .mapToObj(
-            at ->
-                new CategoryDemand(
-                    categories.get(at).key(),
-                    categories.get(at).label(),
-                    event.waitingList().ticketsWanted(categories.get(at).key()),
-                    setAside[at]))
+        .mapToObj(at ->
+            new CategoryDemand(
+                categories.get(at).key(),
+                categories.get(at).label(),
+                event.waitingList().ticketsWanted(categories.get(at).key()),
+                setAside[at]))
         .toList();
   }
 
@@ -149,10 +148,9 @@ final class ResaleSettingsEndpoints {
     if (list.count(Status.ALLOCATED) > 0) {
       boolean buyable =
           list.offers().stream()
-              .anyMatch(
-                  entry ->
-                      entry.status() == Status.ALLOCATED
-                          && new OfferQuotes(view, event, entry.token()).quote() != null);
+              .anyMatch(entry ->
+                  entry.status() == Status.ALLOCATED
+                      && new OfferQuotes(view, event, entry.token()).quote() != null);
       return onSale && buyable ? "mail" : "not-on-sale";
     }
     if (list.count(Status.WAITING) == 0) {

@@ -85,11 +85,15 @@ record TicketHolderEndpoint(
           || order.wasCaptured()
           || (order.isFree() && order.state() == OrderState.CANCELLED)) {
         all.returned()
-            .forEach(
-                (number, place) -> toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelled::add));
+            .forEach((number, place) ->
+                toBody(place, number, ResaleStatus.NONE, null).ifPresent(cancelled::add));
         List<TicketHolder> current = valid ? items : cancelled;
         for (HeldTicket ticket : holders.ticketsOf(home, order)) {
-          toBody(ticket.place(), ticket.number(), valid ? ticket.state() : ResaleStatus.NONE, ticket)
+          toBody(
+                  ticket.place(),
+                  ticket.number(),
+                  valid ? ticket.state() : ResaleStatus.NONE,
+                  ticket)
               .ifPresent(current::add);
         }
       }

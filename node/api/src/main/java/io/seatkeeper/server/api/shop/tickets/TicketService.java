@@ -259,7 +259,9 @@ public final class TicketService {
       TicketsState state =
           TicketEligibility.hasTickets(order)
               ? TicketsState.VALID
-              : TicketEligibility.awaitsPayment(order) ? TicketsState.UNPAID : TicketsState.CANCELLED;
+              : TicketEligibility.awaitsPayment(order)
+                  ? TicketsState.UNPAID
+                  : TicketsState.CANCELLED;
       if (EventDirectory.isDeleted(found.event())) {
         // Another event may have its key by now.
         state = TicketsState.CANCELLED;

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class OneImplementationTest {
   private static final Pattern COMMAND =
       Pattern.compile(
-          "(?<!instanceof )\\b((Confirm|Fail|Void|Cancel|Correct)Order|Record(Payment|Refund))(\\(|::new)");
+          "(?<!instanceof"
+              + " )\\b((Confirm|Fail|Void|Cancel|Correct)Order|Record(Payment|Refund))(\\(|::new)");
 
   @Test
   void shouldMakeOrderCommandsInOnePlace() throws IOException {

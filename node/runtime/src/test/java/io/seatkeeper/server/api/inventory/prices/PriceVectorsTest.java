@@ -87,10 +87,14 @@ class PriceVectorsTest {
         .isEqualTo(vector.getJsonArray("types").getList());
     assertThat(
             JsonObject.of(
-                "fees", ticketFees + order.getLong("orderFee"),
-                "total", order.getLong("total"),
-                "displayed", displayed,
-                "saved", order.getLong("saved", 0L)))
+                "fees",
+                ticketFees + order.getLong("orderFee"),
+                "total",
+                order.getLong("total"),
+                "displayed",
+                displayed,
+                "saved",
+                order.getLong("saved", 0L)))
         .isEqualTo(vector.getJsonObject("sum"));
   }
 }
