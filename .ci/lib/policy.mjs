@@ -82,7 +82,7 @@ export const PATH_RULES = [
  * @type {SeedBlock[]}
  */
 export const SEED_BLOCKS = [
-  { name: 'seeds/engine-model', of: 'simulation/EngineModelTest', method: 'shouldAgreeWithTheModelAndKeepEveryPromise', option: '-Dseatkeeper.seeds=100' },
+  { name: 'seeds/engine-model', of: 'simulation/EngineModelTest', method: 'shouldAgreeWithTheModelAndKeepEveryInvariant', option: '-Dseatkeeper.seeds=100' },
   { name: 'seeds/moving-group', of: 'simulation/MovingGroupTest', method: 'shouldAnswerAsIfTheGroupHadNeverMoved', option: '-Dseatkeeper.seeds=100' },
   { name: 'seeds/backup-damage', of: 'runtime/BackupDamageTest', method: 'shouldRestoreEverythingOrReportTheLoss', option: '-Dseatkeeper.seeds=2000' },
   { name: 'seeds/api-model-1', of: 'runtime/ApiModelTest', method: 'shouldAgreeWithTheLedger', option: '-Dseatkeeper.model.seeds=25' },

@@ -29,7 +29,7 @@ class CheckCommandTest {
   private final StringWriter errors = new StringWriter();
 
   @Test
-  void shouldEndWellWhenTheHistoryIs() throws IOException {
+  void shouldExitOkForAValidHistory() throws IOException {
     assertThat(check(HELD + "{\"end\":true,\"lines\":2}\n")).isEqualTo(ExitCode.OK);
   }
 
@@ -41,7 +41,7 @@ class CheckCommandTest {
   }
 
   @Test
-  void shouldSayWhyAFileCannotBeChecked() throws IOException {
+  void shouldExplainWhyAFileCannotBeChecked() throws IOException {
     assertThat(check(HELD)).isEqualTo(ExitCode.USAGE);
     assertThat(errors.toString()).contains("without its last line");
   }

@@ -43,7 +43,7 @@ class CommandLineFactoryTest {
         "admin behaviour --help",
         "--version"
       })
-  void shouldExplainItself(String arguments) {
+  void shouldPrintHelp(String arguments) {
     assertThat(run(arguments)).isZero();
     assertThat(output.toString()).contains("seatkeeper");
     assertThat(errors.toString()).isEmpty();

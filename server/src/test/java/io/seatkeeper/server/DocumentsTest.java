@@ -46,7 +46,7 @@ class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("documents")
-  void shouldLeadWhereItsLinksSay(Path document) throws IOException {
+  void shouldHaveNoBrokenLinks(Path document) throws IOException {
     String text = BLOCK.matcher(Files.readString(document, UTF_8)).replaceAll("");
     List<String> broken = new ArrayList<>();
     for (Matcher link = LINK.matcher(text); link.find(); ) {
@@ -60,7 +60,7 @@ class DocumentsTest {
 
   @ParameterizedTest
   @MethodSource("documents")
-  void shouldNameCommandsThatTheProgramTakes(Path document) throws IOException {
+  void shouldNameOnlyExistingCommands(Path document) throws IOException {
     List<String> refused = new ArrayList<>();
     for (String command : commands(document)) {
       List<String> words = words(command);
@@ -77,7 +77,7 @@ class DocumentsTest {
   }
 
   @Test
-  void shouldNameTestsThatThereAre() throws IOException {
+  void shouldNameOnlyExistingTests() throws IOException {
     Set<String> named = new TreeSet<>();
     for (Path document : documents()) {
       for (Matcher tests = NAMED_TESTS.matcher(Files.readString(document, UTF_8)); tests.find(); ) {

@@ -50,12 +50,12 @@ class HealthCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "localhost", "0.0.0.0", "'::'"})
-  void shouldAskWhereTheNodeListens(String host) throws IOException {
+  void shouldProbeTheAddressWhereTheNodeListens(String host) throws IOException {
     assertThat(health("host: " + host + "\nport: " + node.getAddress().getPort())).isZero();
   }
 
   @Test
-  void shouldSayWhyANodeIsNotLive() throws IOException {
+  void shouldExplainWhyANodeIsNotLive() throws IOException {
     status = 503;
 
     assertThat(health("port: " + node.getAddress().getPort())).isEqualTo(1);
@@ -64,7 +64,7 @@ class HealthCommandTest {
 
   /** As when it is ended meanwhile. */
   @Test
-  void shouldTellTheStatusOfANodeThatHangsUpBeforeItsReason() throws IOException {
+  void shouldReportTheStatusOfANodeThatDisconnectsBeforeItsReason() throws IOException {
     status = 503;
     missingBytes = 1;
 
@@ -73,14 +73,14 @@ class HealthCommandTest {
   }
 
   @Test
-  void shouldNotTakeSilenceForHealth() throws IOException {
+  void shouldNotMistakeSilenceForHealth() throws IOException {
     assertThat(health("port: " + FreePort.any())).isEqualTo(1);
     assertThat(errors.toString()).contains("does not respond");
   }
 
   /** Engines of containers keep 2 for themselves, which is this program's code elsewhere. */
   @Test
-  void shouldCallAFileThatCannotBeReadIll() throws IOException {
+  void shouldReportUnhealthyForAnUnreadableFile() throws IOException {
     assertThat(health("port: many")).isEqualTo(1);
     assertThat(errors.toString()).contains("port");
   }

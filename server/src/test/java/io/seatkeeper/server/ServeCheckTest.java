@@ -19,7 +19,7 @@ final class ServeCheckTest {
   private final StringWriter errors = new StringWriter();
 
   @Test
-  void shouldFindARightConfigurationRightAndChangeNothing() throws IOException {
+  void shouldAcceptAValidConfigurationAndChangeNothing() throws IOException {
     assertThat(check("")).isEqualTo(ExitCode.OK);
 
     assertThat(errors.toString()).isEmpty();
@@ -59,7 +59,7 @@ final class ServeCheckTest {
   }
 
   @Test
-  void shouldNotTakeAFileForTheDataDirectory() throws IOException {
+  void shouldRejectAFileAsTheDataDirectory() throws IOException {
     Files.createFile(folder.resolve("data"));
 
     assertThat(check("")).isEqualTo(ExitCode.BROKEN);

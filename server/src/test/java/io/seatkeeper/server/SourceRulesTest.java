@@ -234,7 +234,7 @@ class SourceRulesTest {
   }
 
   @Test
-  void shouldTouchWhatBelongsToTheWholeProcessOnlyInTestsThatRunAlone() {
+  void shouldTouchProcessWideStateOnlyInIsolatedTests() {
     assertThat(sources("src/test/java"))
         .filteredOn(source -> !PERMITTED.contains(String.valueOf(source.getFileName())))
         .allSatisfy(
@@ -254,7 +254,7 @@ class SourceRulesTest {
         "Logger log = (Logger) LoggerFactory.getLogger(\"ROOT\");",
         "CapturedLog log = new CapturedLog();"
       })
-  void shouldKnowWhatBelongsToTheWholeProcess(String statement) {
+  void shouldRecogniseProcessWideState(String statement) {
     String type = "class SomeTest {\n  void shouldDoIt() {\n    " + statement + "\n  }\n}\n";
 
     assertThat(touched(type)).hasSize(1);
@@ -274,7 +274,7 @@ class SourceRulesTest {
 
   /** Until the test's own server has it, any connection of the machine may get such a port. */
   @Test
-  void shouldPromiseNoPortThatTheSystemHasBack() {
+  void shouldNotUseAnEphemeralPortAfterReleasingIt() {
     assertThat(sources("src/test/java"))
         .allSatisfy(source ->
             assertThat(read(source))

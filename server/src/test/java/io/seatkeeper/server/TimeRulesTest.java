@@ -69,7 +69,7 @@ class TimeRulesTest {
   }
 
   @Test
-  void shouldUseRealTimeOnlyWhereItWasDecided() throws IOException {
+  void shouldUseRealTimeOnlyInApprovedClasses() throws IOException {
     Set<String> decided = new TreeSet<>(COMPOSITION_ROOTS);
     decided.addAll(REAL_TIME_WAITS);
     decided.addAll(MACHINE_TIMES);

@@ -92,7 +92,7 @@ class DeterminismTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void shouldKeepTheRule(Case kept) {
+  void shouldSatisfyEveryDeterminismRule(Case kept) {
     kept.rule().check(CORE);
   }
 

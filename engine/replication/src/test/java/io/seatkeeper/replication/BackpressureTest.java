@@ -42,7 +42,7 @@ class BackpressureTest {
   }
 
   @Test
-  void shouldRefuseWhatTheQueueDoesNotTakeAndAnswerTheRest() {
+  void shouldRejectOverflowAndCompleteQueuedRequests() {
     try (Node node = open(bounded(QUEUE, 1 << 20, 10_000))) {
       List<CompletableFuture<Reply>> taken = new ArrayList<>();
       taken.add(node.shard().submit(book("wait")));
@@ -62,7 +62,7 @@ class BackpressureTest {
   }
 
   @Test
-  void shouldTakeTheNextRequestOfACallerWhoHasItsAnswer() {
+  void shouldAcceptACallersNextRequestRightAfterItsResponse() {
     try (Node node = open(bounded(1, 1 << 20, 10_000))) {
       CompletableFuture<Reply> next =
           node.shard().submit(book("wait")).thenCompose(_ -> node.shard().submit(book("next")));
@@ -75,7 +75,7 @@ class BackpressureTest {
   }
 
   @Test
-  void shouldBoundTheBytesThatWait() {
+  void shouldBoundTheQueuedBytes() {
     String large = "x".repeat(700);
     try (Node node = open(bounded(10_000, 4096, 10_000))) {
       CompletableFuture<Reply> first = node.shard().submit(book("wait"));
@@ -103,7 +103,7 @@ class BackpressureTest {
   }
 
   @Test
-  void shouldSayThatNobodyKnowsWhenTheLogDoesNotAnswerInTime() {
+  void shouldReportAnUnknownOutcomeWhenTheLogTimesOut() {
     AdjustableTime time = new AdjustableTime();
     try (Node node = open(bounded(QUEUE, 1 << 20, 600_000).withTime(time))) {
       CompletableFuture<Reply> inFlight = node.shard().submit(book("wait"));
@@ -122,7 +122,7 @@ class BackpressureTest {
   }
 
   @Test
-  void shouldAnswerWhatIsInFlightBeforeItCloses() {
+  void shouldCompleteInFlightRequestsBeforeClosing() {
     Node node = open(bounded(QUEUE, 1 << 20, 10_000));
     CompletableFuture<Reply> inFlight = node.shard().submit(book("wait"));
     Nodes.await("it is in flight", () -> node.shard().status().entriesInFlight() == 1);

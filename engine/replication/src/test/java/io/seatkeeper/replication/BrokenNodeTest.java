@@ -54,7 +54,7 @@ class BrokenNodeTest {
   }
 
   @Test
-  void shouldStopWhenACheckpointNamesAnotherState() {
+  void shouldStopOnACheckpointHashMismatch() {
     try (Node node = open()) {
       submit(node, book("a"));
       var _ = node.shard().submit(Request.unkeyed(new Checkpoint(1, 4711)));

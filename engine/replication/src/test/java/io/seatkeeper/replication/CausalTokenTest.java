@@ -17,7 +17,7 @@ class CausalTokenTest {
   @TempDir Path directory;
 
   @Test
-  void shouldBeReadAsItWasWritten() {
+  void shouldRoundTripAsText() {
     CausalToken token = new CausalToken(0xfedc_ba98_7654_3210L, "main", 3, Long.MAX_VALUE);
 
     assertThat(CausalToken.parse(token.toString())).isEqualTo(token);
@@ -37,12 +37,12 @@ class CausalTokenTest {
         "zzzzzzzzzzzzz.main.1.2",
         "1.main.1.zzzzzzzzzzzzz"
       })
-  void shouldRefuseOtherTexts(String text) {
+  void shouldRejectMalformedText(String text) {
     assertThatExceptionOfType(CausalTokenException.class).isThrownBy(() -> CausalToken.parse(text));
   }
 
   @Test
-  void shouldBeSatisfiedByWhatCameLater() {
+  void shouldBeSatisfiedByALaterPosition() {
     CausalToken token = new CausalToken(1, "main", 2, 10);
 
     assertThat(token.satisfiedBy(1, "main", 2, 9)).isFalse();
@@ -52,7 +52,7 @@ class CausalTokenTest {
   }
 
   @Test
-  void shouldWaitUntilTheStateHasWhatTheCallerSaw() {
+  void shouldWaitUntilTheStateReachesTheToken() {
     try (Node node = Nodes.open(directory)) {
       CausalToken seen = Nodes.submit(node, Nodes.book("a")).token();
       CausalToken ahead = new CausalToken(seen.incarnation(), seen.group(), 1, seen.index() + 2);
@@ -69,7 +69,7 @@ class CausalTokenTest {
   }
 
   @Test
-  void shouldNotWaitForEver() {
+  void shouldTimeOutWhileWaiting() {
     try (Node node = Nodes.open(directory)) {
       ShardStatus status = node.shard().status();
       CausalToken never = new CausalToken(status.incarnation(), status.group(), 1, 1_000_000);

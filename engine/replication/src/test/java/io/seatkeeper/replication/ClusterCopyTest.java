@@ -45,7 +45,7 @@ final class ClusterCopyTest {
   @TempDir private Path root;
 
   @Test
-  void shouldCatchUpByASnapshotWithItsTrails() {
+  void shouldCatchUpFromASnapshotWithItsAuditLogs() {
     try (Cluster cluster = Cluster.stableOfSeats(root, 3, 20)) {
       int event = Hall.putOnSale(cluster.node(0), SEATS);
       int behind = (cluster.leader("main") + 1) % 3;
@@ -69,7 +69,7 @@ final class ClusterCopyTest {
   }
 
   @Test
-  void shouldGoOnFromABackupInAnotherCluster() throws IOException {
+  void shouldContinueFromABackupInAnotherCluster() throws IOException {
     Path backup = root.resolve("backup");
     long content;
     List<AuditRecord> trail;
@@ -142,7 +142,7 @@ final class ClusterCopyTest {
   }
 
   @Test
-  void shouldRefuseABackupBesideWhichAMoveWasGivenUp() {
+  void shouldRejectABackupTakenWhileAMoveWasAborted() {
     List<ShardPlacementView> before = List.of(new ShardPlacementView("opera", "s1", 1, null, 0, 1));
     List<ShardPlacementView> after = List.of(new ShardPlacementView("opera", "s1", 1, null, 0, 2));
     Iterator<List<ShardPlacementView>> asked = List.of(before, after).iterator();
@@ -151,7 +151,7 @@ final class ClusterCopyTest {
   }
 
   @Test
-  void shouldRefuseABackupBesideWhichANewGroupMoved() {
+  void shouldRejectABackupTakenWhileANewGroupMoved() {
     List<ShardPlacementView> after = List.of(new ShardPlacementView("opera", "s2", 2, null, 0, 2));
     Iterator<List<ShardPlacementView>> asked =
         List.of(List.<ShardPlacementView>of(), after).iterator();

@@ -66,7 +66,7 @@ final class ConcurrentJoinTest {
   }
 
   @Test
-  void shouldGiveUpOnANodeThatDiesWhileJoiningDuringASale() {
+  void shouldAbortTheJoinOfANodeThatDiesDuringASale() {
     try (Cluster cluster = withOneVoter(3);
         PeerChannels peers = new PeerChannels(null)) {
       Node follower = cluster.join(1);
@@ -92,7 +92,7 @@ final class ConcurrentJoinTest {
   }
 
   @Test
-  void shouldForgetTheOldIdOfAWipedNonVoter() throws IOException {
+  void shouldDropTheOldIdOfAWipedNonVoter() throws IOException {
     try (Cluster cluster = withOneVoter(2)) {
       cluster.join(1);
       cluster.stop(1);

@@ -29,7 +29,7 @@ class DeadlineTest {
   }
 
   @Test
-  void shouldMeetADeadlineThoughNobodyAsks() {
+  void shouldEnforceADeadlineWithoutAnyRequest() {
     List<Long> expiredAt = new CopyOnWriteArrayList<>();
     try (Node node = open(Nodes.config(directory).withTime(time))) {
       node.shard()
@@ -66,7 +66,7 @@ class DeadlineTest {
   }
 
   @Test
-  void shouldNotCountTheTimeItWasAway() {
+  void shouldNotCountDowntimeAsLogTime() {
     NodeConfig config = Nodes.config(directory).withTime(time);
     Reply last;
     try (Node node = open(config)) {

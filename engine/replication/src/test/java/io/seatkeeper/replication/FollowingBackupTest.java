@@ -62,7 +62,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldGoBackToEveryMomentOfASale() throws Exception {
+  void shouldRestoreEveryPointInTimeOfASale() throws Exception {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     TreeMap<Long, Long> hashes = new TreeMap<>();
@@ -88,7 +88,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldCatchUpWhenItsFolderWasAway() throws Exception {
+  void shouldCatchUpAfterItsFolderWasUnavailable() throws Exception {
     Path away = root.resolve("away");
     long moment;
     long hash;
@@ -130,7 +130,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldIgnoreWhatWasHalfWritten() throws Exception {
+  void shouldIgnoreHalfWrittenData() throws Exception {
     long hash;
     try (Node node = open("sells");
         var _ = follow(node)) {
@@ -154,7 +154,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldNotMixWhatANodeSoldBeforeItWasPutBack() throws Exception {
+  void shouldNotMixHistoriesAfterANodesDiskWasRolledBack() throws Exception {
     try (Node node = open("sells")) {
       Hall.putOnSale(node, SEATS);
     }
@@ -258,7 +258,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldDeleteWhatIsOlderThanItKeeps() throws Exception {
+  void shouldDeleteFilesOlderThanTheRetentionPeriod() throws Exception {
     try (Node node = open("sells")) {
       Hall.putOnSale(node, SEATS);
     }
@@ -287,7 +287,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldClearAwayWhatGoneNodesHaveCopied() throws Exception {
+  void shouldCleanUpTheCopiesOfRemovedNodes() throws Exception {
     try (Node node = open("sells")) {
       NodeIdentity own = node.identity();
       Path cluster =
@@ -314,7 +314,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldRefuseAMomentThatIsNotThere() throws Exception {
+  void shouldRejectAnUnavailableRestorePoint() throws Exception {
     try (Node node = open("sells");
         var _ = follow(node)) {
       Hall.putOnSale(node, SEATS);
@@ -330,7 +330,7 @@ final class FollowingBackupTest {
   }
 
   @Test
-  void shouldGoBackToAMomentAtWhichNothingMoved() throws Exception {
+  void shouldRestoreToAPointWithoutAMoveInProgress() throws Exception {
     long during;
     long arriving;
     long arrived;

@@ -75,7 +75,7 @@ class FullDiskTest {
 
   @ParameterizedTest
   @CsvSource({"LOG, 1", "LOG, 100", "AUDIT, 0", "AUDIT, 3", "SNAPSHOT, 0", "SNAPSHOT, 2"})
-  void shouldSayOnceThatTheDiskIsFullAndLoseNothing(Writer writer, int pages) throws Exception {
+  void shouldReportAFullDiskOnceAndLoseNothing(Writer writer, int pages) throws Exception {
     Map<String, Long> acknowledged = new TreeMap<>();
     NodeConfig config = Nodes.config(data);
     try (Node node = open(writer == Writer.SNAPSHOT ? config.withUpkeep(SNAPSHOTS) : config)) {
@@ -113,7 +113,7 @@ class FullDiskTest {
   }
 
   @Test
-  void shouldSayThatTheFirstMarkerCannotBeWritten() throws Exception {
+  void shouldReportThatTheFirstMarkerCannotBeWritten() throws Exception {
     String refusal = "";
     for (int pages = ENOUGH_FOR_THE_LOG; !refusal.contains("The marker"); pages++) {
       assertThat(pages).as("pages, with which it said: %s", refusal).isLessThan(275);

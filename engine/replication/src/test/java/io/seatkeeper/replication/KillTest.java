@@ -78,7 +78,7 @@ class KillTest {
 
   @Test
   @Timeout(600)
-  void shouldKeepWhatItAcknowledgedHoweverOftenItIsKilled() throws Exception {
+  void shouldKeepAcknowledgedWritesAcrossRepeatedKills() throws Exception {
     try {
       for (int round = 0; round < ROUNDS; round++) {
         List<Moment> moments = new ArrayList<>(List.of(Moment.values()));

@@ -31,7 +31,7 @@ class LastStopTest {
   private final List<Stop> stops = new CopyOnWriteArrayList<>();
 
   @Test
-  void shouldKnowNoLastStopAtTheFirstStart() {
+  void shouldReportNoLastStopAtTheFirstStart() {
     try (Node node = open()) {
       assertThat(node.lastStop()).isEmpty();
       assertThat(node.fatalStop()).isEmpty();
@@ -39,7 +39,7 @@ class LastStopTest {
   }
 
   @Test
-  void shouldSayThatTheLastProcessEndedInOrder() {
+  void shouldReportACleanShutdownOfTheLastProcess() {
     open().close();
 
     try (Node node = open()) {
@@ -48,7 +48,7 @@ class LastStopTest {
   }
 
   @Test
-  void shouldSayThatTheLastProcessWasKilled() {
+  void shouldReportThatTheLastProcessWasKilled() {
     Path image = directory.resolveSibling(directory.getFileName() + "-image");
     try (Node node = open()) {
       submit(node, book("a"));

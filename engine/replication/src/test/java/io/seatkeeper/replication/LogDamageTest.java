@@ -47,7 +47,7 @@ class LogDamageTest {
   }
 
   @Test
-  void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
+  void shouldRejectEveryFlippedByteWithFileAndOffset() throws IOException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     byte[] original = Files.readAllBytes(segment);

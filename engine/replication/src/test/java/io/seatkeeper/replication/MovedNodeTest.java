@@ -61,7 +61,7 @@ final class MovedNodeTest {
   }
 
   @Test
-  void shouldTellNodesApartThatHaveSwappedTheirAddresses() {
+  void shouldDistinguishNodesThatHaveSwappedAddresses() {
     try (Cluster cluster = Cluster.of(root, 3, 1)) {
       Nodes.get(cluster.node(0).shard().submit(Cluster.book("before")));
 

@@ -32,7 +32,7 @@ class OpeningTest {
   private final List<String> broken = new ArrayList<>();
 
   @Test
-  void shouldOpenASaleAtTheAnnouncedTimeThoughNobodyAsks() {
+  void shouldOpenASaleAtTheAnnouncedTimeWithoutAnyRequest() {
     List<Long> openedAt = new CopyOnWriteArrayList<>();
     try (Node node =
         Node.open(NodeConfig.in(directory), (stop, cause) -> broken.add(stop.line()))) {

@@ -64,7 +64,7 @@ final class PeopleLogTest {
   }
 
   @Test
-  void shouldRefuseAChangeOfWhatAnotherHasChangedMeanwhile() {
+  void shouldRejectAChangeOfAConcurrentlyChangedRecord() {
     PaperStored first = (PaperStored) change(store("K7", 0, "Ada"));
     change(store("K7", first.revision(), "Ada L."));
 
@@ -79,7 +79,7 @@ final class PeopleLogTest {
   }
 
   @Test
-  void shouldForgetARecordWhenItsTimeIsOver() {
+  void shouldEraseARecordWhenItExpires() {
     long end = time.millis() + 600_000;
     change(PersonalDataChange.store("arena", "waiting", "K7", 0, end, "Ada".getBytes(UTF_8)));
     change(store("K8", 0, "Bob"));
@@ -108,7 +108,7 @@ final class PeopleLogTest {
   }
 
   @Test
-  void shouldFindRecordsByTheBeginningOfTheirKeys() {
+  void shouldFindRecordsByKeyPrefix() {
     change(store("K7-1", 0, "Ada"), store("K7-2", 0, "Bob"), store("K8", 0, "Eve"));
     change(PersonalDataChange.erase("arena", "order", "K7-1", PersonalDataChange.ANY_REVISION));
 

@@ -185,7 +185,7 @@ final class RepairTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldFollowWithoutTheVoteThatWasTakenWhileItWasDeaf(boolean hearsMeanwhile) {
+  void shouldFollowAsANonVoterAfterLosingItsVoteWhileUnreachable(boolean hearsMeanwhile) {
     int deaf = 1;
     Cluster shaped =
         new Cluster(root, 4, 1)

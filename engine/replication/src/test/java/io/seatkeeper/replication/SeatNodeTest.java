@@ -94,7 +94,7 @@ class SeatNodeTest {
   }
 
   @Test
-  void shouldKeepATrailOfWhatWasSoldOverARestart() {
+  void shouldKeepTheAuditLogOfSalesOverARestart() {
     int event;
     try (Node node = open(directory)) {
       event = putOnSale(node);
@@ -111,7 +111,7 @@ class SeatNodeTest {
   }
 
   @Test
-  void shouldKeepTheTrailOfADeletedEventOverARestart() {
+  void shouldKeepTheAuditLogOfADeletedEventOverARestart() {
     int event;
     try (Node node = open(directory)) {
       event = putOnSale(node);
@@ -127,7 +127,7 @@ class SeatNodeTest {
   }
 
   @Test
-  void shouldRefuseWhatIsTakenWithoutAnEntry() {
+  void shouldRejectATakenSeatWithoutALogEntry() {
     try (Node node = open(directory)) {
       int event = putOnSale(node);
       Request won = new Request(hold(event, 1), new RequestKey(9, 9, 9, 9));

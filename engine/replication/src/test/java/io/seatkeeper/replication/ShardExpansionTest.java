@@ -145,7 +145,7 @@ final class ShardExpansionTest {
 
   @ParameterizedTest
   @CsvSource({"29,1,has not reached feature version 30", "30,64,up to 64 shards"})
-  void shouldSayWhyItAddsNothing(int version, int count, String reason) {
+  void shouldReportWhyNoShardIsAdded(int version, int count, String reason) {
     try (Cluster cluster = Cluster.sellingSeats(root, 1, 1, 1000)) {
       start(cluster, 1, version);
 

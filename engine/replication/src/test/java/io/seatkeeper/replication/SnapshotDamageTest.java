@@ -48,7 +48,7 @@ class SnapshotDamageTest {
   }
 
   @Test
-  void shouldRefuseEveryFlippedByteWithFileAndPlace() throws IOException {
+  void shouldRejectEveryFlippedByteWithFileAndOffset() throws IOException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     int length = (int) Files.size(newest);

@@ -55,7 +55,7 @@ final class TimeJumpTest {
   }
 
   @Test
-  void shouldExpireHoldsAndSellOnAfterAMonth() {
+  void shouldExpireHoldsAndKeepSellingAfterAMonth() {
     TimeJumps.hold(node, event, 0);
     long wallMillis = time.millis();
 
@@ -70,7 +70,7 @@ final class TimeJumpTest {
   }
 
   @Test
-  void shouldNotTakeASlowWriteForADeadDisk() {
+  void shouldNotMistakeASlowWriteForADeadDisk() {
     try (HangingDisk _ = HangingDisk.of(Cluster.id(node))) {
       CompletableFuture<Reply> _ = node.shard().submit(Nodes.book("slow"));
       Nodes.await("it is in flight", () -> node.shard().status().entriesInFlight() == 1);

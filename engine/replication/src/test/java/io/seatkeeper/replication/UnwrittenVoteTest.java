@@ -29,7 +29,7 @@ final class UnwrittenVoteTest {
   }
 
   @Test
-  void shouldEndANodeThatCannotWriteItsVoteDown() throws IOException {
+  void shouldStopANodeThatCannotPersistItsVote() throws IOException {
     NodeConfig config =
         Nodes.config(root).withPatience(new Patience(500, 500, Patience.DEFAULT.hungDiskMillis()));
     List<Path> votes;

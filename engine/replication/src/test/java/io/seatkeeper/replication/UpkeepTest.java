@@ -10,7 +10,7 @@ class UpkeepTest {
   private static final Upkeep UPKEEP = new Upkeep(100, 1000, 1, 1, 1, 1);
 
   @Test
-  void shouldTakeASnapshotAfterSoManyEntriesOrBytes() {
+  void shouldTakeASnapshotAtTheEntryOrByteThreshold() {
     assertThat(UPKEEP.isSnapshotDue(99, 999, 0)).isFalse();
     assertThat(UPKEEP.isSnapshotDue(100, 0, 0)).isTrue();
     assertThat(UPKEEP.isSnapshotDue(0, 1000, 0)).isTrue();

@@ -119,7 +119,7 @@ class ChartMeaningTest {
 
   @ParameterizedTest
   @MethodSource("values")
-  void shouldAskForPathsThatTheServerHas(String values) throws Exception {
+  void shouldProbePathsThatTheServerHas(String values) throws Exception {
     JsonNode paths = api();
     List<Manifest> manifests = new Chart(folder).render(values);
     for (Manifest workload : concat(manifests, "StatefulSet", "Deployment")) {
@@ -169,7 +169,7 @@ class ChartMeaningTest {
   }
 
   @Test
-  void shouldDrainByTheProgramThatTheNodesOptionsDoNotReach() throws Exception {
+  void shouldDrainWithTheLauncherThatIgnoresTheNodesJvmOptions() throws Exception {
     JsonNode command =
         only(new Chart(folder).render(""), "StatefulSet")
             .at(CONTAINER + "/lifecycle/preStop/exec/command");
@@ -215,7 +215,7 @@ class ChartMeaningTest {
 
   @ParameterizedTest
   @MethodSource("values")
-  void shouldLetOneNodeFoundAClusterOnlyWhereThatIsSaid(String values) throws Exception {
+  void shouldBootstrapAClusterOnlyWhenConfigured(String values) throws Exception {
     JsonNode arguments =
         only(new Chart(folder).render(values), "StatefulSet").at(INIT_CONTAINER).path("args");
     List<String> said = new ArrayList<>();
@@ -230,7 +230,7 @@ class ChartMeaningTest {
   }
 
   @Test
-  void shouldBeKnownToPrometheusAsTheAlertsHaveIt() throws Exception {
+  void shouldUseThePrometheusLabelsThatTheAlertsExpect() throws Exception {
     JsonNode endpoint =
         only(new Chart(folder).render("certificates.yaml"), "ServiceMonitor")
             .at("/spec/endpoints/0");
@@ -252,7 +252,7 @@ class ChartMeaningTest {
   }
 
   @Test
-  void shouldKeepTheLimitOfTheHeapWhateverElseTheJvmIsTold() throws Exception {
+  void shouldKeepTheHeapLimitDespiteOtherJvmOptions() throws Exception {
     List<Manifest> manifests =
         new Chart(folder).render("gateways.yaml", "--set", "jvmOptions=-XX:+UseZGC");
 
@@ -288,7 +288,7 @@ class ChartMeaningTest {
   }
 
   @Test
-  void shouldBackUpAsOnAMachineAndKeepWhatIsNotOld() throws Exception {
+  void shouldBackUpAsOnAMachineAndKeepRecentBackups() throws Exception {
     List<Manifest> manifests = new Chart(folder).render("certificates.yaml");
     JsonNode pod = only(manifests, "CronJob").at("/spec/jobTemplate/spec/template");
     List<String> command = new ArrayList<>();

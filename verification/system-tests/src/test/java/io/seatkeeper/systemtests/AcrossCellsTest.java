@@ -313,7 +313,7 @@ class AcrossCellsTest {
   }
 
   @Test
-  void shouldCheckInDuringACutWithTheRevocationsThatItKnows() {
+  void shouldCheckInDuringACutWithTheKnownRevocations() {
     Object revoked = scannerToken();
     succeeded(eu.delete(east.path("/door-passes")));
     Object token = scannerToken();

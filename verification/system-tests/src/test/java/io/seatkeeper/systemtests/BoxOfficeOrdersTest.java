@@ -45,7 +45,7 @@ class BoxOfficeOrdersTest {
 
   /** Nothing shows that places of an area were sold already: there are more of them. */
   @Test
-  void shouldNotSellPlacesOnceMoreWhoseSaleGotNoAnswer() {
+  void shouldNotResellPlacesWhoseSaleGotNoResponse() {
     show.putOnSale();
     clerk.logIn().go("event/" + show.key() + "/map").awaitMap();
     clerk.click("#tool-sell");
@@ -182,7 +182,7 @@ class BoxOfficeOrdersTest {
   }
 
   @Test
-  void shouldTellTimesAsAtTheVenue() {
+  void shouldShowTimesInTheVenuesTimeZone() {
     show.putOnSale();
     show = show.later();
     server.put(
@@ -267,7 +267,7 @@ class BoxOfficeOrdersTest {
   }
 
   @Test
-  void shouldBringADeletedEventBack() {
+  void shouldUndeleteAnEvent() {
     show.putOnSale();
     clerk.logIn().go("event/" + show.key() + "/end");
     clerk.click("#delete");
@@ -337,7 +337,7 @@ class BoxOfficeOrdersTest {
   }
 
   @Test
-  void shouldCancelTheOrderThatIsShownWhenAnothersAnswerIsLate() {
+  void shouldCancelTheShownOrderWhenAnothersResponseIsLate() {
     show.putOnSale();
     show.setPrices(6500);
     String left = show.buy("S-A-1");
@@ -378,7 +378,7 @@ class BoxOfficeOrdersTest {
   }
 
   @Test
-  void shouldReleaseTheSeatThatIsShownWhenAnothersAnswerIsLate() {
+  void shouldReleaseTheShownSeatWhenAnothersResponseIsLate() {
     show.putOnSale();
     server.post(show.path("/bookings"), "{'objects':['S-B-1','S-B-2']}");
     clerk.logIn();

@@ -67,7 +67,7 @@ class CellMoveTest {
   }
 
   @Test
-  void shouldGiveTheSameAnswersAfterAMoveAndAReturn() {
+  void shouldGiveTheSameResponsesAfterAMoveAndAReturn() {
     TestShop shop = open(eu, "same", "europe");
     succeeded(eu.put(shop.path("/checkout"), "{\"shortReceiptNumbers\":true}"));
     // Without a date, a buyer's retention period restarts when the payment is noted.

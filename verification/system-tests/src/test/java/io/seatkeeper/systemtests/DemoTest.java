@@ -99,7 +99,7 @@ class DemoTest {
   }
 
   @Test
-  void shouldNameTheFaultsOfADrawing() throws Exception {
+  void shouldNameTheFaultsOfAChart() throws Exception {
     Path drawing = Files.writeString(folder.resolve("faulty.json"), "{\"name\": \"x\"}");
 
     Program demo = launch("--chart", drawing.toString(), "--exit-when-sold-out");

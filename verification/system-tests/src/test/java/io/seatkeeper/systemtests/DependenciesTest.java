@@ -23,14 +23,14 @@ class DependenciesTest {
   private static final Path LIST = Path.of("src/test/resources/direct-dependencies.txt");
 
   @Test
-  void shouldUseNoLibraryThatNobodyDecidedOn() throws Exception {
+  void shouldUseOnlyApprovedLibraries() throws Exception {
     assertThat(named())
         .as("direct dependencies of all modules; %s lists them", LIST)
         .containsExactlyElementsOf(Files.readAllLines(LIST));
   }
 
   @Test
-  void shouldTakeNoDownloadWhoseChecksumIsWrong() throws IOException {
+  void shouldRejectADownloadWithAWrongChecksum() throws IOException {
     assertThat(Files.readAllLines(ROOT.resolve(".mvn/maven.config")))
         .contains("--strict-checksums");
   }

@@ -202,7 +202,7 @@ class EmbeddedShopTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ideal", "paypal"})
-  void shouldSellATicketAndTellTheHostPage(String method) {
+  void shouldSellATicketAndNotifyTheHostPage(String method) {
     Page shop = openShop(embed("event=gala", ""));
     assertThat(shop.url()).isEqualTo(server.url("/e/gala?ref=localhost"));
 
@@ -213,7 +213,7 @@ class EmbeddedShopTest {
   }
 
   @Test
-  void shouldTellTheHostPageOfABuyerWhoNeverReturns() {
+  void shouldNotifyTheHostPageOfABuyerWhoNeverReturns() {
     Page bank = goToBank(openShop(embed("event=gala", "")), "ideal");
     String secret = URI.create(bank.url()).getFragment();
     bank.close();

@@ -71,7 +71,7 @@ class FirstTicketTest {
   }
 
   @Test
-  void shouldQuoteTheShopAsItIs() throws Exception {
+  void shouldQuoteTheExampleShopVerbatim() throws Exception {
     String server = Files.readString(SHOP.resolve("server.mjs"), UTF_8);
     String page = Files.readString(SHOP.resolve("index.html"), UTF_8);
 

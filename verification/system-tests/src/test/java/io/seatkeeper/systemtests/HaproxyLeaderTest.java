@@ -111,7 +111,7 @@ class HaproxyLeaderTest {
   }
 
   @Test
-  void shouldSpreadWhileTheLeaderTurnsPeopleAway() {
+  void shouldSpreadWhileTheLeaderRejectsRequests() {
     refuses = true;
 
     assertThat(afterEachChange("POST", HOLDS)).containsAnyOf("n1", "n3");
@@ -148,7 +148,7 @@ class HaproxyLeaderTest {
   }
 
   @Test
-  void shouldSpreadHoldsFromALeaderThatAnswersAndRejects() {
+  void shouldSpreadHoldsFromALeaderThatRespondsAndRejects() {
     Until.holds(
         "holds go to the others between orders that go to the leader",
         PATIENCE,

@@ -24,7 +24,7 @@ class InterruptedPurchaseTest {
   @Started private static BrowserFixture pages;
 
   @Test
-  void shouldFindTheSeatsWhoseEveryAnswerWasLost() {
+  void shouldRecoverSeatsAfterEveryResponseWasLost() {
     Show show = pages.show("'purchaseLimit':20");
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
     try (PageVisitor buyer = show.visit(Look.DARK)) {
@@ -49,7 +49,7 @@ class InterruptedPurchaseTest {
   }
 
   @Test
-  void shouldFindTheSeatsWhoseAnswerAReloadDidNotWaitFor() {
+  void shouldRecoverSeatsAfterAReloadBeforeTheResponse() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buyer.page().route("**/holds", Route::fetch);
@@ -65,7 +65,7 @@ class InterruptedPurchaseTest {
   }
 
   @Test
-  void shouldKeepWhatIsChosenWhileAHoldIsAnswered() {
+  void shouldKeepTheSelectionWhileAHoldIsPending() {
     Show show = pages.show("'purchaseLimit':20");
     List<Route> late = new ArrayList<>();
     try (PageVisitor buyer = show.visit(Look.DARK)) {
@@ -87,7 +87,7 @@ class InterruptedPurchaseTest {
   }
 
   @Test
-  void shouldChangeNothingUntilTheOrderIsAnswered() {
+  void shouldChangeNothingWhileTheOrderIsPending() {
     Show show = pages.show("'purchaseLimit':20");
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
     try (PageVisitor buyer = show.visit(Look.DARK)) {
@@ -125,7 +125,7 @@ class InterruptedPurchaseTest {
   }
 
   @Test
-  void shouldNotTakeTheTimeOfASleepForTimeThatIsLeft() {
+  void shouldCountDeviceSleepAgainstTheRemainingTime() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buyer.clickSeat("S-C-4");
@@ -145,7 +145,7 @@ class InterruptedPurchaseTest {
   }
 
   @Test
-  void shouldSayThatTheTimeWasOverInASleep() {
+  void shouldReportAnExpiryDuringDeviceSleep() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buyer.clickSeat("S-C-5");
@@ -165,7 +165,7 @@ class InterruptedPurchaseTest {
   }
 
   @Test
-  void shouldFindWhatALaterPageHeldWhenTheBuyerGoesBack() {
+  void shouldRecoverALaterPagesHoldsWhenTheBuyerGoesBack() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       buyer.clickSeat("S-C-6");

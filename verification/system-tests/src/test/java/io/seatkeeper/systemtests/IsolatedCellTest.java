@@ -68,7 +68,7 @@ class IsolatedCellTest {
   }
 
   @Test
-  void shouldServeWhatConcernsOnlyItsOwnEvents() {
+  void shouldServeRequestsThatConcernOnlyItsOwnEvents() {
     TestShop shop = open(cells.us, "alone", "america");
     cells.cut();
 

@@ -118,7 +118,7 @@ class JourneyOfThreeDatesTest {
   }
 
   @Test
-  void shouldTellTheSameEverywhere() {
+  void shouldShowConsistentDataEverywhere() {
     String ada = buy(FIRST, "ada@example.org");
     String bob = buy(SECOND, "bob@example.org");
     String counter;

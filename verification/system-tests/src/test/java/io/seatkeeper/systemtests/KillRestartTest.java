@@ -30,7 +30,7 @@ class KillRestartTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldSellTheWholeHouseOnceThoughItIsKilledInMidSale() throws Exception {
+  void shouldSellTheWholeVenueOnceThoughItIsKilledInMidSale() throws Exception {
     try (RunningNode node = RunningNode.start(folder)) {
       node.createEvent("night", VENUE);
       try (OnSaleLoadRun run = OnSaleLoadRun.open(node.sale("night", FANS, PACE_SECONDS))) {

@@ -137,7 +137,7 @@ class LateMoneyTest {
   }
 
   @Test
-  void shouldSayBeforeTheCardIsSentThatTooLittleTimeIsLeft() {
+  void shouldWarnBeforeTheCardIsSentThatTooLittleTimeIsLeft() {
     try (PageVisitor buyer = new PageVisitor(browser, Look.PHONE)) {
       Page page = buyer.page();
       page.clock().install();

@@ -98,7 +98,7 @@ class LivePurchaseTest {
   }
 
   @Test
-  void shouldTakeCardsFromWhoeverComesThroughAWaitingRoom() {
+  void shouldAcceptCardsFromBuyersAdmittedByAWaitingRoom() {
     server.putOnSale("awaited", "Awaited", SmallHall.drawing(), "");
     server.put("/v1/events/awaited/prices", prices(4500));
     server.put(
@@ -132,7 +132,7 @@ class LivePurchaseTest {
   }
 
   @Test
-  void shouldGoOnWithThePaymentAfterAReload() {
+  void shouldContinueThePaymentAfterAReload() {
     try (PageVisitor buyer = atTheTill(Look.LIGHT)) {
       pay(buyer, FakeStripeCard.APPROVED);
       approval(buyer).waitFor();
@@ -174,7 +174,7 @@ class LivePurchaseTest {
   }
 
   @Test
-  void shouldTellOfTheLineAndKeepTheSeats() {
+  void shouldShowThePaymentQueueAndKeepTheSeats() {
     server.putOnSale("rush", "Rush", SmallHall.withFloorFor(1_000), "");
     server.put("/v1/events/rush/prices", prices(4500).replace("stalls", "floor"));
     // They take twelve seconds: the browser waits for twenty.

@@ -55,7 +55,7 @@ class LostOrderPageTest {
   }
 
   @Test
-  void shouldSendTheLinkAgainToWhoeverHasLostIt() {
+  void shouldResendALostOrderLink() {
     try (PageVisitor buyer = atTheTill("gala", Look.PHONE)) {
       buyer.find("#buyer-mail").fill("ada@example.org");
       buyer.picture("till-mail");
@@ -155,7 +155,7 @@ class LostOrderPageTest {
   }
 
   @Test
-  void shouldSayOnApplesBrowsersThatTicketsAreForgotten() {
+  void shouldWarnOnApplesBrowsersThatSavedTicketsAreEvicted() {
     try (PageVisitor buyer = atTheTill("kept", Look.PHONE)) {
       buyer.find("#buyer-mail").fill("kept@example.org");
       buyer.click("#pay");

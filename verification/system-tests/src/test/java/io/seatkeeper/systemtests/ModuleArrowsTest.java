@@ -73,7 +73,7 @@ class ModuleArrowsTest {
 
   @ParameterizedTest
   @MethodSource("arrows")
-  void shouldFollowTheArrow(Arrow arrow) {
+  void shouldSatisfyEveryModuleDependencyRule(Arrow arrow) {
     arrow.rule().check(SEATKEEPER);
   }
 
@@ -183,7 +183,7 @@ class ModuleArrowsTest {
   }
 
   @Test
-  void shouldHaveNoPackagesThatNeedEachOther() {
+  void shouldHaveNoPackageCycles() {
     slices().matching("io.seatkeeper.(**)").should().beFreeOfCycles().check(SEATKEEPER);
   }
 

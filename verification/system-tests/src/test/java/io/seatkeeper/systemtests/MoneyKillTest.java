@@ -136,7 +136,7 @@ class MoneyKillTest {
   }
 
   @Test
-  void shouldCallAShowOffWhoseNodeDiesHalfWay() throws Exception {
+  void shouldCancelAShowWhoseNodeDiesHalfWay() throws Exception {
     putOnSale("ill");
     List<Future<String>> sold = new ArrayList<>();
     try (ExecutorService buyers = Executors.newFixedThreadPool(12)) {

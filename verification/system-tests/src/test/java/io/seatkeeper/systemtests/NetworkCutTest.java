@@ -128,7 +128,7 @@ class NetworkCutTest {
 
   @Test
   @Tag("long")
-  void shouldSellOnWhileLeaderAndFollowerDoNotHearEachOther() {
+  void shouldKeepSellingWhileLeaderAndFollowerArePartitioned() {
     String leader = cluster.leader();
     String follower = cluster.others(leader).getFirst();
 
@@ -139,7 +139,7 @@ class NetworkCutTest {
 
   @Test
   @Tag("long")
-  void shouldSellOnWhileFollowersDoNotHearEachOther() {
+  void shouldKeepSellingWhileFollowersArePartitioned() {
     List<String> followers = cluster.others(cluster.leader());
 
     injector.cutBothWays(followers.getFirst(), followers.getLast());
@@ -149,7 +149,7 @@ class NetworkCutTest {
 
   @Test
   @Tag("long")
-  void shouldSellOnWhileAFollowerDoesNotHearTheLeader() {
+  void shouldKeepSellingWhileAFollowerReceivesNothingFromTheLeader() {
     String leader = cluster.leader();
 
     injector.cutOneWay(leader, cluster.others(leader).getFirst());
@@ -159,7 +159,7 @@ class NetworkCutTest {
 
   @Test
   @Tag("long")
-  void shouldSellOnWhileTheLeaderDoesNotHearAFollower() {
+  void shouldKeepSellingWhileTheLeaderReceivesNothingFromAFollower() {
     String leader = cluster.leader();
 
     injector.cutOneWay(cluster.others(leader).getFirst(), leader);
@@ -169,7 +169,7 @@ class NetworkCutTest {
 
   @Test
   @Tag("long")
-  void shouldSellOnWhileTheLeaderHearsNobodyThoughAllHearIt() {
+  void shouldKeepSellingWhileTheLeaderCanSendButNotReceive() {
     String leader = cluster.leader();
 
     cluster.others(leader).forEach(follower -> injector.cutOneWay(follower, leader));
@@ -179,7 +179,7 @@ class NetworkCutTest {
 
   @Test
   @Tag("long")
-  void shouldSellOnWhileBuyersCannotReachTheLeader() {
+  void shouldKeepSellingWhileBuyersCannotReachTheLeader() {
     String leader = cluster.leader();
     List<String> others = cluster.others(leader);
 
@@ -192,7 +192,7 @@ class NetworkCutTest {
   }
 
   @Test
-  void shouldSellOnWithoutAnIsolatedLeaderThatAcknowledgesNothing() {
+  void shouldKeepSellingWithoutAnIsolatedLeaderThatAcknowledgesNothing() {
     String old = cluster.leader();
     List<String> majority = cluster.others(old);
 
@@ -224,7 +224,7 @@ class NetworkCutTest {
   /** Of the two that are left the one with the longer log led a moment ago: it must stand again. */
   @Test
   @Tag("long")
-  void shouldSellOnSoonWhenTheNextLeaderIsLostToo() throws Exception {
+  void shouldResumeSellingSoonWhenTheNextLeaderIsLostToo() throws Exception {
     String first = cluster.leader();
     String second;
     try (PausedProcess _ = PausedProcess.pause(cluster.process(first).pid())) {
@@ -240,7 +240,7 @@ class NetworkCutTest {
 
   @Test
   @Tag("long")
-  void shouldSellSoonAfterNobodyHeardAnybodyForLong() throws Exception {
+  void shouldResumeSellingSoonAfterALongTotalPartition() throws Exception {
     injector.nodes().forEach(injector::isolate);
     Thread.sleep(LONG_CUT);
     injector.heal();

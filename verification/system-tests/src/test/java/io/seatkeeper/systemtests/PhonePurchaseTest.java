@@ -76,7 +76,7 @@ class PhonePurchaseTest {
   }
 
   @Test
-  void shouldNotMoveTheHouseWhenASeatIsChosen() {
+  void shouldNotMoveTheMapWhenASeatIsChosen() {
     try (PageVisitor buyer = pages.show("'purchaseLimit':20").visit(SMALL)) {
       Object before = buyer.askMap("JSON.stringify(map.locate('S-B-5'))");
       buyer.clickSeat("S-B-4");
@@ -101,7 +101,7 @@ class PhonePurchaseTest {
   }
 
   @Test
-  void shouldNotSaySoldOutToWhoHasTheLastTicket() {
+  void shouldNotShowSoldOutToTheHolderOfTheLastTicket() {
     Show show = pages.show("'purchaseLimit':20");
     List<String> others = SmallHall.seats().stream().filter(seat -> !seat.equals("S-C-6")).toList();
     show.post(

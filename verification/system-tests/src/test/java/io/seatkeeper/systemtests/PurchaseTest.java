@@ -73,7 +73,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldListWhatAddsUpToTheTotalOfAnOrder() {
+  void shouldListLinesThatAddUpToTheOrderTotal() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.newVisitor(Look.DARK)) {
       buyer.page().navigate(show.orderUrl("{'label':'Floor','quantity':4}"));
@@ -174,7 +174,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldFindTheOrderWhoseEveryAnswerWasLost() {
+  void shouldRecoverTheOrderAfterEveryResponseWasLost() {
     Show show = pages.show("'purchaseLimit':20");
     AtomicInteger losses = new AtomicInteger(ANSWERS_LOST);
     try (PageVisitor buyer = show.visit(Look.DARK)) {
@@ -191,7 +191,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldAskAgainWhenAnAnswerBreaksOff() {
+  void shouldRetryWhenAResponseIsCutOff() {
     Show show = pages.show("'purchaseLimit':20");
     AtomicInteger breaks = new AtomicInteger(1);
     try (PageVisitor buyer = show.visit(Look.DARK)) {
@@ -249,7 +249,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldFindSeatsAndTicketsAgainThoughNobodyAnswersAtFirst() {
+  void shouldRecoverSeatsAndTicketsThoughNoNodeRespondsAtFirst() {
     Show show = pages.show("'purchaseLimit':20");
     AtomicInteger losses = new AtomicInteger(2 * ANSWERS_LOST);
     try (PageVisitor buyer = show.visit(Look.DARK)) {
@@ -282,7 +282,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldSayThatASeatHasBeenKeptForOthersMeanwhile() {
+  void shouldReportThatASeatHasBeenKeptForOthersMeanwhile() {
     Show show = pages.show("'purchaseLimit':20");
     Route.FulfillOptions overview = new Route.FulfillOptions().setBody(show.get("/overview"));
     show.updateObjects("{'label':'S-A-5','channel':'sponsor'}");
@@ -303,7 +303,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldCountWhatABuyerHasOverSeveralHoldTokens() {
+  void shouldCountABuyersTicketsOverSeveralHoldTokens() {
     Show show = pages.show("'purchaseLimit':2");
     String buyer = "#buyer=anna-7&buyer-signature=" + pages.signatureOf("anna-7");
     for (String seat : List.of("S-A-1", "S-A-2")) {
@@ -320,7 +320,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldSayThatMoneyOfALatePaymentComesBack() {
+  void shouldReportThatALatePaymentIsRefunded() {
     Show show = pages.show("'maxHoldMillis':4000");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       hold(buyer, "S-A-6");
@@ -338,7 +338,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldGiveMoreTimeToThoseWhoAskForIt() {
+  void shouldExtendTheHoldOnRequest() {
     Show show = pages.show("'maxHoldMillis':20000,'maxExtensions':10,'maxExtendedMillis':100000");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       hold(buyer, "S-A-8");
@@ -355,7 +355,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldGoOnWithTheRestOfABasket() {
+  void shouldContinueWithTheRestOfABasket() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       hold(buyer, "S-C-1", "S-C-2", "S-C-3");
@@ -377,7 +377,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldNeitherOfferNorHoldWhatHasNoPrice() {
+  void shouldNeitherOfferNorHoldUnpricedPlaces() {
     Show show = pages.show("'purchaseLimit':20");
     show.put(
         "/prices",
@@ -397,7 +397,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldLookForTheBestWhereTheNearestFreeNeighboursAre() {
+  void shouldRankCategoriesByTheirNearestFreeNeighbours() {
     try (PageVisitor buyer = pages.show("'purchaseLimit':20").visit(Look.DARK)) {
       String order =
           """
@@ -421,7 +421,7 @@ class PurchaseTest {
   }
 
   @Test
-  void shouldGiveAnOrderAndItsSeatsBack() {
+  void shouldCancelAnOrderAndReleaseItsSeats() {
     Show show = pages.show("'purchaseLimit':20");
     try (PageVisitor buyer = show.visit(Look.DARK)) {
       hold(buyer, "S-B-9");

@@ -78,7 +78,7 @@ final class QuietSaleTest {
   }
 
   @Test
-  void shouldAnswerEachPurchaseAfterAQuietMinute() throws Exception {
+  void shouldRespondToEachPurchaseAfterAnIdleMinute() throws Exception {
     InetSocketAddress node = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
     try (ExecutorService buyers = Executors.newVirtualThreadPerTaskExecutor();
         SlowLink link = SlowLink.to(node, ONE_WAY);

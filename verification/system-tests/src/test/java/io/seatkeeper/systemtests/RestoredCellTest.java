@@ -171,7 +171,7 @@ class RestoredCellTest {
   }
 
   @Test
-  void shouldServeWorkspaceRoutesAgainAfterALostCellIsGivenUp() {
+  void shouldServeWorkspaceRoutesAgainAfterALostCellIsAbandoned() {
     open(cells.eu, "west", "america");
     cells.us.close();
 
@@ -185,7 +185,7 @@ class RestoredCellTest {
   }
 
   @Test
-  void shouldGiveUpAGroupThatLeftAfterTheBackup() throws Exception {
+  void shouldDropAGroupThatLeftAfterTheBackup() throws Exception {
     TestShop shop = open(cells.eu, "west", "america");
     Path backup = cells.backUp(cells.us, "backup");
     cells.eu.moveToCell("west", "default");

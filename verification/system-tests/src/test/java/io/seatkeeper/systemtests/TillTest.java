@@ -79,7 +79,7 @@ class TillTest {
   }
 
   @Test
-  void shouldTakeFeesAndCodesWhereTheClerkSaysSo() {
+  void shouldApplyFeesAndCodesWhenTheClerkChooses() {
     server.put(show.path("/codes/FRIEND"), "{'percent':10}");
     clerk.click("#best");
     clerk.find("#with-fees").check();

@@ -104,7 +104,7 @@ class UpgradeTest {
 
   @Test
   @Tag("long")
-  void shouldGoBackByItselfWhenTheFirstNodeDoesNotBecomeReady() throws Exception {
+  void shouldRollBackByItselfWhenTheFirstNodeDoesNotBecomeReady() throws Exception {
     Path previous = lastRelease();
     Path broken = OtherBuild.thatNeverServes(folder.resolve("next/seatkeeper-server.jar"));
 

@@ -359,7 +359,7 @@ class WorkspaceAcrossCellsTest {
   }
 
   @Test
-  void shouldOnlyServeWhatNeedsNoMissingCell() {
+  void shouldServeOnlyRequestsThatNeedNoMissingCell() {
     succeeded(post(eu, "/seatsio/events", "{'chartKey':'house','eventKey':'alone'}"));
     cells.cut();
     try {

@@ -33,7 +33,7 @@ class RequiredProgramTest {
   }
 
   @Test
-  void shouldPassOverAFileThatDoesNotRun() throws IOException {
+  void shouldSkipANonExecutableFile() throws IOException {
     Files.createFile(folder.resolve("browser"));
 
     assertThatExceptionOfType(TestAbortedException.class)

@@ -56,7 +56,7 @@ class PictureReaderTest {
   }
 
   @Test
-  void shouldFindNothingWhereNothingIs() {
+  void shouldFindNothingInAPictureWithoutACode() {
     assertThat(PictureReader.read(new byte[SIDE * SIDE], SIDE, SIDE)).isEmpty();
   }
 

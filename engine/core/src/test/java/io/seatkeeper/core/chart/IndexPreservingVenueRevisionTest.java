@@ -52,7 +52,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldGiveTheDrawingBackAsItWasDrawn() {
+  void shouldPreserveTheSeatingChartAsDrawn() {
     Venue drawing = row("A-0", "A-1", "A-3");
 
     Venue drawn =
@@ -74,7 +74,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldKeepTheIndexOfWhatIsGone() {
+  void shouldKeepTheIndexOfARemovedPlace() {
     Venue renewed = IndexPreservingVenueRevision.of(BEFORE, row("A-3", "A-1"));
 
     assertThat(labels(renewed)).containsExactly("A-1", "no A-2", "A-3");
@@ -85,7 +85,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldTakeAnotherNameAtTheSamePlaceForACorrection() {
+  void shouldTreatANewLabelAtTheSamePositionAsARename() {
     Venue renewed = IndexPreservingVenueRevision.of(BEFORE, row("A-1", "B-2", "A-3"));
 
     assertThat(labels(renewed)).containsExactly("A-1", "B-2", "A-3");
@@ -93,7 +93,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldGoByTheNameWhereItMoved() {
+  void shouldMatchAMovedSeatByItsLabel() {
     Venue swapped = venue(List.of(seat("A-2", numberOf("1")), seat("A-1", numberOf("2"))));
 
     Venue renewed = IndexPreservingVenueRevision.of(BEFORE, swapped);
@@ -103,7 +103,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldNotGuessWhereSeveralStandAtOnePlace() {
+  void shouldNotMatchByPositionWhenSeveralPlacesShareIt() {
     Venue stacked = venue(List.of(seat("A", 5), seat("B", 5)));
 
     Venue renewed = IndexPreservingVenueRevision.of(stacked, venue(List.of(seat("C", 5))));
@@ -112,7 +112,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldGiveWhatComesBackItsOldIndex() {
+  void shouldGiveARestoredPlaceItsOldIndex() {
     Venue without = IndexPreservingVenueRevision.of(BEFORE, row("A-1", "A-3"));
 
     Venue renewed = IndexPreservingVenueRevision.of(without, row("A-1", "A-2", "A-3"));
@@ -122,7 +122,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldTakeAnotherKindForAnotherObject() {
+  void shouldTreatAChangedKindAsANewObject() {
     VenueBuilder drawing = empty();
     int booth =
         drawing.object(
@@ -140,7 +140,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldTellWhichVenuesDoNotContinueAnother() {
+  void shouldDetectVenuesThatDoNotPreserveIndexes() {
     assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, row("A-1", "A-2"))).isFalse();
     assertThat(IndexPreservingVenueRevision.preservesIndexes(BEFORE, row("A-2", "A-1", "A-3")))
         .isFalse();
@@ -152,7 +152,7 @@ class IndexPreservingVenueRevisionTest {
   }
 
   @Test
-  void shouldRefuseAnOrderOfSpotsThatCannotBe() {
+  void shouldRejectAnInvalidChartOrder() {
     VenueBuilder venue = empty();
     venue.object(seat("A-1", 1));
     venue.object(new VenueObject("X", ObjectKind.BOOTH, 0, 0, 1, 0, 9, false, 1));

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 
 class ChangeCodecTest {
   @Test
-  void shouldKnowASampleOfEveryChange() {
+  void shouldHaveASampleOfEveryChange() {
     assertThat(Samples.CHANGES.keySet()).isEqualTo(Samples.kinds(Change.class));
   }
 
   @Test
-  void shouldReadWhatItWrote() {
+  void shouldRoundTripEveryChange() {
     Seeds.each(
         ChangeCodecTest.class,
         500,
@@ -43,7 +43,7 @@ class ChangeCodecTest {
   }
 
   @Test
-  void shouldRefuseWhatANewerBuildAddsAnywhere() {
+  void shouldRejectUnknownFieldsAtAnyDepth() {
     Seeds.each(
         ChangeCodecTest.class,
         20,

@@ -36,12 +36,12 @@ class CommandCodecTest {
               new ChannelAccess(false, List.of("presale"))));
 
   @Test
-  void shouldKnowASampleOfEveryCommand() {
+  void shouldHaveASampleOfEveryCommand() {
     assertThat(Samples.COMMANDS.keySet()).isEqualTo(Samples.kinds(Command.class));
   }
 
   @Test
-  void shouldReadWhatItWrote() {
+  void shouldRoundTripEveryCommand() {
     Seeds.each(
         CommandCodecTest.class,
         100,
@@ -57,7 +57,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldTellHoldsFromEverythingElseByTheirBytes() {
+  void shouldRecogniseHoldsByTheirBytes() {
     Seeds.each(
         CommandCodecTest.class,
         20,
@@ -76,7 +76,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldTakeBytesThatAreNoRequestForNoHold() {
+  void shouldNotClassifyMalformedBytesAsAHold() {
     assertThat(CommandCodec.isHoldRequest(new byte[0])).isFalse();
     assertThat(CommandCodec.isHoldRequest(new byte[] {1, 10, 100})).isFalse();
   }
@@ -92,7 +92,7 @@ class CommandCodecTest {
   }
 
   @Test
-  void shouldRefuseWhatANewerBuildAddsAnywhere() {
+  void shouldRejectUnknownFieldsAtAnyDepth() {
     Seeds.each(
         CommandCodecTest.class,
         20,

@@ -26,7 +26,7 @@ class MinimumCommandVersionTest {
           .collect(Collectors.toMap(line -> line[0], line -> Integer.parseInt(line[1])));
 
   @Test
-  void shouldKnowSinceWhenThereIsEachField() {
+  void shouldHaveAMinimumVersionForEachField() {
     Set<String> fields = new TreeSet<>();
     addFields(RequestMessage.getDescriptor(), fields);
 
@@ -47,7 +47,7 @@ class MinimumCommandVersionTest {
   }
 
   @Test
-  void shouldNeedWhatTheBytesOfACommandNeed() {
+  void shouldRequireTheVersionThatTheEncodedCommandNeeds() {
     Seeds.each(
         MinimumCommandVersionTest.class,
         200,

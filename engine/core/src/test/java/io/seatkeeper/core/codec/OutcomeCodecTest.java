@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 
 class OutcomeCodecTest {
   @Test
-  void shouldKnowASampleOfEveryOutcome() {
+  void shouldHaveASampleOfEveryOutcome() {
     assertThat(Samples.OUTCOMES.keySet()).isEqualTo(Samples.kinds(Outcome.class));
   }
 
   @Test
-  void shouldReadWhatItWrote() {
+  void shouldRoundTripEveryOutcome() {
     Seeds.each(
         OutcomeCodecTest.class,
         100,
@@ -45,7 +45,7 @@ class OutcomeCodecTest {
   }
 
   @Test
-  void shouldRefuseWhatANewerBuildAddsAnywhere() {
+  void shouldRejectUnknownFieldsAtAnyDepth() {
     Seeds.each(
         OutcomeCodecTest.class,
         20,

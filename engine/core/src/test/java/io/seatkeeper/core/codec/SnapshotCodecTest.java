@@ -26,7 +26,7 @@ class SnapshotCodecTest {
   private static @Nullable List<byte[]> longSnapshot;
 
   @Test
-  void shouldRestoreAnEngineThatGoesOnTheSameWay() {
+  void shouldRestoreAnEngineThatBehavesLikeTheOriginal() {
     Seeds.each(
         SnapshotCodecTest.class,
         60,
@@ -53,7 +53,7 @@ class SnapshotCodecTest {
 
   /** The random sales would prove little if they met nothing but refusals. */
   @Test
-  void shouldHaveSeenMuchInTheRandomSales() {
+  void shouldCoverManyOutcomesInTheRandomSales() {
     RandomSales sales = new RandomSales(new Random(1));
     SeatEngine engine = new SeatEngine();
     TreeSet<String> carriedOut = new TreeSet<>();
@@ -86,7 +86,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldRestoreAnEngineWithNothingInIt() throws IOException {
+  void shouldRestoreAnEmptyEngine() throws IOException {
     SeatEngine engine = new SeatEngine();
 
     SeatEngine restored = restore(frames(SnapshotCodec.capture(engine)));
@@ -121,7 +121,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldTakeNoFrameMoreThanItsOwn() throws IOException {
+  void shouldNotReadBeyondItsLastFrame() throws IOException {
     List<byte[]> frames = frames(SnapshotCodec.capture(new SeatEngine()));
     List<byte[]> followed = new ArrayList<>(frames);
     byte[] other = {1};
@@ -188,7 +188,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldNameBothHashesWhenTheStateIsAnother() throws IOException {
+  void shouldReportBothHashesOnAStateHashMismatch() throws IOException {
     SeatEngine engine = engine(new RandomSales(new Random(4)), 200);
     List<byte[]> frames = new ArrayList<>();
     SnapshotWriter.write(Images.withAnotherHash(engine.image()), frames::add);
@@ -210,7 +210,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldRefuseABehaviourThatItDoesNotKnow() throws IOException {
+  void shouldRejectAnUnknownFeatureVersion() throws IOException {
     List<byte[]> frames = new ArrayList<>();
     int newer = SeatEngine.NEWEST_BEHAVIOUR + 1;
     SnapshotWriter.write(Images.withBehaviour(new SeatEngine().image(), newer), frames::add);
@@ -221,7 +221,7 @@ class SnapshotCodecTest {
   }
 
   @Test
-  void shouldRefuseKeysOfNoWorkspace() throws IOException {
+  void shouldRejectKeysOfAnUnknownWorkspace() throws IOException {
     List<byte[]> frames = new ArrayList<>();
     try (SnapshotFraming.Output out = new SnapshotFraming.Output(frames::add)) {
       SnapshotPartMessage.newBuilder()

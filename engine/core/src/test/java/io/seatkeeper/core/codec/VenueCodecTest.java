@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 
 class VenueCodecTest {
   @Test
-  void shouldReadWhatItWrote() {
+  void shouldRoundTripAVenue() {
     Seeds.each(
         VenueCodecTest.class,
         200,
@@ -79,7 +79,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldKeepALargeHouseSmall() {
+  void shouldEncodeALargeVenueCompactly() {
     Venue house = house(60_000);
 
     byte[] bytes = VenueCodec.encode(house);
@@ -89,7 +89,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseWhatANewerBuildAddsAnywhere() {
+  void shouldRejectUnknownFieldsAtAnyDepth() {
     VenueMessage message = VenueWriter.write(venue(new Random(1)));
 
     List<byte[]> all = Damage.newer(new byte[1], message);
@@ -125,7 +125,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseABomb() {
+  void shouldRejectADecompressionBomb() {
     byte[] zeros = new byte[VenueCodec.MAX_BYTES + 1];
 
     assertThatExceptionOfType(UnreadableException.class)
@@ -140,7 +140,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseBytesThatFollow() {
+  void shouldRejectTrailingBytes() {
     byte[] bytes = VenueCodec.encode(house(10));
 
     assertThatExceptionOfType(UnreadableException.class)
@@ -181,7 +181,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldBringBackVenuesWithTheIndexesOfEarlierOnes() {
+  void shouldRoundTripVenuesThatPreserveEarlierIndexes() {
     Seeds.each(
         VenueCodecTest.class,
         100,
@@ -202,7 +202,7 @@ class VenueCodecTest {
   }
 
   @Test
-  void shouldRefuseAnOrderOfTheDrawingThatCannotBe() {
+  void shouldRejectAnInvalidChartOrder() {
     VenueMessage message = VenueWriter.write(IndexPreservingVenueRevision.of(house(4), house(4)));
     byte[] twice = message.toBuilder().setSpotSteps(1, -1).build().toByteArray();
     byte[] missing = message.toBuilder().clearSpotSteps().addSpotSteps(0).build().toByteArray();

@@ -21,7 +21,7 @@ final class ArchiveRestoreBookingsTest {
   private final int past = archives.orders.priced("past");
 
   @Test
-  void shouldAskForTheArchiveOfABookingsEvent() {
+  void shouldRequireTheArchiveOfABookingsEvent() {
     archives.archiveGroup("past");
     Command restore =
         new RestoreBookings(gala, List.of(), List.of(new RestoredBooking(past, 0, "withheld", 1)));

@@ -80,7 +80,7 @@ final class ArchiveViewTest {
   }
 
   @Test
-  void shouldLoadOnlyTheHeaderForWhatAListShows() {
+  void shouldLoadOnlyTheHeaderForAListing() {
     assertUnchanged(
         view -> {
           EventView event = requireNonNull(view.event(second));

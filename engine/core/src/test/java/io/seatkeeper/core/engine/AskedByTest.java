@@ -16,7 +16,7 @@ class AskedByTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldNameTheKeyInWhatItAskedFor() {
+  void shouldAttributeChangesToTheCallingKey() {
     ApplyResult applied =
         shard.apply(Request.unkeyed(shard.hold(1, event, 2)).withCaller("till 2"));
     ApplyResult after = shard.apply(shard.hold(2, event, 3));
@@ -26,7 +26,7 @@ class AskedByTest {
   }
 
   @Test
-  void shouldNotNameTheKeyInWhatHadToHappenAnyway() {
+  void shouldNotAttributeAnExpiryToTheCallingKey() {
     shard.done(shard.hold(1, event, 2));
     shard.now += EngineFixture.HOLD_MILLIS;
 

@@ -63,14 +63,14 @@ class BestAvailableTest {
   }
 
   @Test
-  void shouldKeepAccessiblePlacesForThoseWhoAsk() {
+  void shouldChooseAccessiblePlacesOnlyOnRequest() {
     HoldBestAvailable wish = wish(1, null, null, true, ChannelAccess.GENERAL);
 
     assertThat(choose(wish)).isEqualTo(Selection.of(0, 19));
   }
 
   @Test
-  void shouldKeepCompanionsSeatsFromWhoDoesNotAskForAccessiblePlaces() {
+  void shouldChooseCompanionSeatsOnlyForAccessibleRequests() {
     house.closeAllBut(1, 2, 3, 4);
 
     assertThat(choose(wish(2))).isEqualTo(Selection.of(0, 3, 4));
@@ -90,7 +90,7 @@ class BestAvailableTest {
   }
 
   @Test
-  void shouldStayInTheWishedSectionOrZone() {
+  void shouldStayInTheRequestedSectionOrZone() {
     assertThat(choose(wish(2, "balcony", null, false, ChannelAccess.GENERAL)))
         .isEqualTo(Selection.of(0, 24, 25));
     assertThat(choose(wish(2, null, "up", false, ChannelAccess.GENERAL)))

@@ -59,7 +59,7 @@ final class CapturedOrderTest {
   }
 
   @Test
-  void shouldOweWhatWasTakenAfterTheOrderHadEnded() {
+  void shouldOweARefundForACaptureAfterTheOrderEnded() {
     shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     shard.done(cancel(event, "o1"));
 
@@ -69,7 +69,7 @@ final class CapturedOrderTest {
   }
 
   @Test
-  void shouldOweItAsBeforeUntilTheWholeClusterIsNewer() {
+  void shouldKeepTheOldCaptureRuleAtAnOlderFeatureVersion() {
     shard.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
 
     shard.done(captured("capture-1", 0));

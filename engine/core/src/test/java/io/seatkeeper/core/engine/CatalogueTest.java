@@ -41,7 +41,7 @@ class CatalogueTest {
   private final byte[] venue = VenueCodec.encode(EngineFixture.venue());
 
   @Test
-  void shouldFoundWorkspaces() {
+  void shouldCreateWorkspaces() {
     shard.done(new CreateWorkspace("bolt", Mode.LIVE, HASH, HASH, SECRET));
 
     assertThat(shard.engine.view().workspaces())
@@ -52,7 +52,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldRefuseWorkspacesThatCannotBe() {
+  void shouldRejectInvalidWorkspaces() {
     shard.rejected(
         new CreateWorkspace("Bolt", Mode.LIVE, HASH, HASH, SECRET), Rejection.MALFORMED_COMMAND);
     shard.rejected(
@@ -63,7 +63,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldJoinTheLastPieceToANewVersion() {
+  void shouldStoreANewChartVersionWithTheLastChunk() {
     int half = venue.length / 2;
 
     assertThat(shard.done(piece(1, 0, 2, 0, half))).isEqualTo(new ChartChunkStored(0));
@@ -80,7 +80,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldForgetAVenueThatNobodyHas() {
+  void shouldEvictAnUnusedVenue() {
     shard.done(piece(1, 0, 1, 0, venue.length));
     ChartView chart = Objects.requireNonNull(shard.engine.view().chart(WORKSPACE, "opera"));
     WeakReference<Venue> read = new WeakReference<>(chart.venue());
@@ -104,7 +104,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldTakeDisplayedLabelsOnlyWhereEveryReplicaReadsThem() {
+  void shouldAcceptDisplayedLabelsOnlyFromTheirFeatureVersion() {
     VenueBuilder drawn = new VenueBuilder("House");
     int category = drawn.category(new Category("1", "All", "", false));
     int section = drawn.section(new Section("S", "", "", "Stalls"));
@@ -127,7 +127,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldTakeCompanionsSeatsOnlyWhereEveryReplicaReadsThem() {
+  void shouldAcceptCompanionSeatsOnlyFromTheirFeatureVersion() {
     VenueBuilder drawn = new VenueBuilder("House");
     int category = drawn.category(new Category("1", "All", "", false));
     int section = drawn.section(new Section("S", "", ""));
@@ -139,7 +139,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldTakeRestrictedViewsOnlyWhereEveryReplicaReadsThem() {
+  void shouldAcceptRestrictedViewsOnlyFromTheirFeatureVersion() {
     VenueBuilder drawn = new VenueBuilder("House");
     int category = drawn.category(new Category("1", "All", "", false));
     int section = drawn.section(new Section("S", "", ""));
@@ -151,7 +151,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldTakePolygonsOnlyWhereEveryReplicaReadsThem() {
+  void shouldAcceptPolygonsOnlyFromTheirFeatureVersion() {
     VenueBuilder drawn = new VenueBuilder("House");
     int category = drawn.category(new Category("1", "All", "", false));
     int section = drawn.section(new Section("S", "", ""));
@@ -179,7 +179,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldRefusePiecesOutOfOrder() {
+  void shouldRejectChunksOutOfOrder() {
     shard.done(piece(1, 0, 3, 0, 10));
 
     shard.rejected(piece(1, 2, 3, 10, 20), Rejection.CHART_CHUNK_UNEXPECTED);
@@ -190,7 +190,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldBeginAnewWithAnotherUpload() {
+  void shouldRestartWithANewUpload() {
     shard.done(piece(1, 0, 3, 0, 10));
     shard.done(piece(2, 0, 2, 0, 10));
 
@@ -199,7 +199,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldRestoreAChartOnItsWay() {
+  void shouldRestoreAnUnfinishedChartUpload() {
     shard.done(piece(1, 0, 2, 0, 10));
 
     EngineFixture restored = shard.restored();
@@ -209,7 +209,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoChart() {
+  void shouldRejectBytesThatAreNotAChart() {
     byte[] damaged = venue.clone();
     damaged[venue.length / 2] ^= 0x55;
 
@@ -222,7 +222,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldTakeAChartWhosePeopleCanAllBeCountedForOneOrder() {
+  void shouldAcceptAChartWhoseCapacityOneOrderCanCount() {
     shard.storeChart("hall", areas(Limits.CHART_CAPACITY / 2, Limits.CHART_CAPACITY / 2));
     int event = shard.event("huge");
     int half = Limits.CHART_CAPACITY / 2;
@@ -239,7 +239,7 @@ class CatalogueTest {
 
   /** Two such areas sold to one buyer would be more people than an int counts. */
   @Test
-  void shouldRefuseAChartWithTooManyPeople() {
+  void shouldRejectAChartWithTooLargeACapacity() {
     Venue overflowing = areas(Integer.MAX_VALUE, Integer.MAX_VALUE);
 
     assertThat(shard.rejected(whole(overflowing), Rejection.CHART_TOO_LARGE)).contains("people");
@@ -265,7 +265,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldTakeAChartWithTheMostCategoriesAndSections() {
+  void shouldAcceptAChartWithMaxCategoriesAndSections() {
     VenueBuilder venue = new VenueBuilder("Mosaic");
     for (int category = 0; category < Limits.CHART_CATEGORIES; category++) {
       venue.category(new Category("c" + category, "", "", false));
@@ -297,7 +297,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldRefuseMalformedPieces() {
+  void shouldRejectMalformedChunks() {
     shard.rejected(piece(1, 0, 0, 0, 10), Rejection.MALFORMED_COMMAND);
     shard.rejected(piece(1, -1, 1, 0, 10), Rejection.MALFORMED_COMMAND);
     shard.rejected(piece(1, 0, 1, 0, 0), Rejection.MALFORMED_COMMAND);
@@ -311,7 +311,7 @@ class CatalogueTest {
   }
 
   @Test
-  void shouldKeepSoManyBytesOnTheirWayAndDropWhatIsAbandoned() {
+  void shouldLimitPendingUploadBytesAndDropAbandonedUploads() {
     Bytes large = Bytes.copyOf(new byte[Limits.CHART_CHUNK_BYTES]);
     int fit = (int) (Limits.UPLOAD_BYTES / Limits.CHART_CHUNK_BYTES);
     for (int number = 0; number < fit; number++) {

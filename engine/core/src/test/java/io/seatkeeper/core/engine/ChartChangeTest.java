@@ -61,7 +61,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldSellNewPlacesAndKeepWhatIsTaken() {
+  void shouldSellNewPlacesAndKeepTakenOnes() {
     shard.done(shard.hold(1, event, 0, TABLE));
     shard.done(bookFree("order", "ann", Selection.of(event, 1)));
     shard.done(shard.holdArea(2, event, 4));
@@ -82,7 +82,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldCarryOutWhatWasAskedBefore() {
+  void shouldApplyAHoldThatWasBuiltForThePreviousChart() {
     draw(new RevisedVenue().withRowA(7));
     var before = shard.hold(1, event, 6);
     change(2);
@@ -107,7 +107,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldKnowANewSeatsNeighbours() {
+  void shouldLinkANewSeatToItsNeighbours() {
     draw(new RevisedVenue().withRowA(7));
     change(2);
     shard.done(shard.hold(1, event, 0, 1, 2, 3));
@@ -132,7 +132,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldRefuseToTakeAwayWhatSomebodyHas() {
+  void shouldRejectRemovalOfATakenPlace() {
     shard.done(shard.hold(1, event, 0));
     shard.done(bookFree("order", "", Selection.of(event, 1)));
     shard.done(shard.holdArea(2, event, 4));
@@ -154,7 +154,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldRefuseOtherChairsAtATableThatSomebodyHas() {
+  void shouldRejectChangingTheChairsOfATakenTable() {
     shard.done(shard.hold(1, event, TABLE));
     draw(new RevisedVenue().withChairs(6));
 
@@ -175,7 +175,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldForgetWhatWasSaidOfPlacesThatAreGone() {
+  void shouldDropThePropertiesOfRemovedPlaces() {
     shard.done(status("broken", event, 0));
     shard.done(update(event, block(1, "cameras"), channel(2, "club"), extraData(3, "{}")));
     shard.done(update(event, allotments(AREA, new ChannelCapacity("club", 5))));
@@ -212,7 +212,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldRefuseWhatCannotBe() {
+  void shouldRejectInvalidChartChanges() {
     assertThat(refused(Rejection.CHART_UNKNOWN)).isEqualTo("hall in version 2");
     shard.rejected(new ChangeChart(event, 0), Rejection.MALFORMED_COMMAND);
     shard.rejected(new ChangeChart(event + 9, 1), Rejection.EVENT_UNKNOWN);
@@ -222,7 +222,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldNeedABehaviourThatKnowsIt() {
+  void shouldRequireItsFeatureVersion() {
     EngineFixture old = new EngineFixture();
     int show = old.event("show");
     Venue renewed =
@@ -234,7 +234,7 @@ class ChartChangeTest {
   }
 
   @Test
-  void shouldGoOnAfterARestart() {
+  void shouldContinueAfterARestart() {
     shard.done(shard.hold(1, event, 2));
     draw(new RevisedVenue().withRowA(7).withoutBooth());
     change(2);

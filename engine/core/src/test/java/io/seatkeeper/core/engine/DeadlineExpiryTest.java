@@ -22,7 +22,7 @@ class DeadlineExpiryTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldFreeWhatIsHeldWhenItsDeadlineComes() {
+  void shouldReleaseHoldsAtTheirDeadline() {
     shard.done(shard.hold(1, event, 3, 1));
 
     assertThat(shard.advance(EngineFixture.HOLD_MILLIS - 1)).isEmpty();
@@ -78,7 +78,7 @@ class DeadlineExpiryTest {
   }
 
   @Test
-  void shouldFreeAnAreasPeopleInOneChange() {
+  void shouldReleaseAnAreaHoldInOneChange() {
     shard.done(shard.holdArea(1, event, 3));
     shard.done(shard.hold(1, event, 0));
     shard.done(shard.holdArea(1, event, 2));
@@ -91,7 +91,7 @@ class DeadlineExpiryTest {
   }
 
   @Test
-  void shouldEndATokenForGood() {
+  void shouldEndATokenPermanently() {
     shard.done(shard.hold(1, event, 0, 1));
 
     assertThat(shard.done(EngineFixture.end(shard.lease(1)))).isEqualTo(new TokenEnded(2));
@@ -102,7 +102,7 @@ class DeadlineExpiryTest {
   }
 
   @Test
-  void shouldEndATokenItHasNeverMet() {
+  void shouldEndATokenThatWasNeverUsed() {
     shard.done(EngineFixture.end(shard.lease(1)));
 
     shard.rejected(shard.hold(1, event, 0), Rejection.TOKEN_EXPIRED);
@@ -111,7 +111,7 @@ class DeadlineExpiryTest {
   }
 
   @Test
-  void shouldTakeAnEarlierTimeAsTheLatestSeen() {
+  void shouldNeverMoveLogTimeBackwards() {
     shard.advance(1000);
     shard.now -= 900;
     shard.advance(0);

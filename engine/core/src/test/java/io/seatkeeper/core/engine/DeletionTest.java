@@ -79,7 +79,7 @@ final class DeletionTest {
   }
 
   @Test
-  void shouldBringAnEventBackWithEverythingInIt() {
+  void shouldUndeleteAnEventWithAllItsState() {
     int event = sold("gala");
     EventView before = shard.restored().view(event);
     shard.done(new SetSaleState(event, SaleState.PAUSED));
@@ -96,7 +96,7 @@ final class DeletionTest {
   }
 
   @Test
-  void shouldPauseTheSaleOfWhatComesBack() {
+  void shouldPauseTheSaleOfAnUndeletedEvent() {
     int event = shard.event("gala");
     shard.done(new DeleteEvent(event));
 
@@ -106,7 +106,7 @@ final class DeletionTest {
   }
 
   @Test
-  void shouldNotBringAnEventBackWhileAnotherOneHasItsKey() {
+  void shouldNotUndeleteAnEventWhileAnotherHasItsKey() {
     int event = deleted("gala");
     int next = shard.event("gala");
 
@@ -131,7 +131,7 @@ final class DeletionTest {
   }
 
   @Test
-  void shouldForgetADeletedEventAfterThirtyDays() {
+  void shouldPurgeADeletedEventAfterThirtyDays() {
     int event = deleted("gala");
 
     pass(Limits.DELETED_MILLIS - 1000);
@@ -158,7 +158,7 @@ final class DeletionTest {
   }
 
   @Test
-  void shouldForgetADeletedEventAtOnceWhenAsked() {
+  void shouldPurgeADeletedEventAtOnceOnRequest() {
     int event = sold("gala");
 
     shard.rejected(new ForgetEvent(event), Rejection.EVENT_NOT_DELETED);

@@ -52,7 +52,7 @@ class DocumentTest {
   }
 
   @Test
-  void shouldKeepWhatIsWritten() {
+  void shouldStoreAWrittenDocument() {
     long revision = store(NAME, 0, FIRST);
 
     assertThat(revision).isPositive();
@@ -64,7 +64,7 @@ class DocumentTest {
   }
 
   @Test
-  void shouldLetNobodyWriteOverWhatTheyHaveNotSeen() {
+  void shouldRejectAWriteBasedOnAStaleRevision() {
     long first = store(NAME, 0, FIRST);
     long second = store(NAME, first, SECOND);
 
@@ -77,7 +77,7 @@ class DocumentTest {
   }
 
   @Test
-  void shouldForgetWhatIsRemoved() {
+  void shouldDeleteARemovedDocument() {
     long revision = store(NAME, 0, FIRST);
 
     assertThat(shard.done(new RemovePaper(WORKSPACE, NAME, revision)))
@@ -89,7 +89,7 @@ class DocumentTest {
   }
 
   @Test
-  void shouldListPapersOfASort() {
+  void shouldListDocumentsOfOneKind() {
     store("show/gig", 0, FIRST);
     store("drawing/hall", 0, FIRST);
     store("drawing/club", 0, FIRST);
@@ -101,7 +101,7 @@ class DocumentTest {
   }
 
   @Test
-  void shouldRefusePapersThatCannotBe() {
+  void shouldRejectInvalidDocuments() {
     Bytes nothing = Bytes.copyOf(new byte[0]);
     Bytes tooLong = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES + 1]);
 
@@ -112,7 +112,7 @@ class DocumentTest {
   }
 
   @Test
-  void shouldTakeSoManyBytesOnly() {
+  void shouldLimitTheStoredBytes() {
     Bytes longest = Bytes.copyOf(new byte[Limits.DOCUMENT_BYTES]);
     long papers = Limits.LEGACY_ALL_DOCUMENT_BYTES / Limits.DOCUMENT_BYTES;
     // Hashing all papers after each one is quadratic: 16 GB. The sum is checked after the last.
@@ -153,7 +153,7 @@ class DocumentTest {
   }
 
   @Test
-  void shouldKnowNothingOfThemAtAnOlderBehaviour() {
+  void shouldRejectDocumentsAtAnOlderFeatureVersion() {
     EngineFixture old = new EngineFixture();
 
     old.rejected(new StorePaper(WORKSPACE, NAME, 0, FIRST), Rejection.BEHAVIOUR_TOO_OLD);

@@ -44,7 +44,7 @@ final class EndedSaleTest {
   }
 
   @Test
-  void shouldSellToBuyersOnlyOnceItHasReopened() {
+  void shouldSellToBuyersOnlyAfterReopening() {
     end();
     shard.rejected(orders.holdByBuyer(1, event, "", 0), Rejection.SALE_CLOSED);
 
@@ -63,7 +63,7 @@ final class EndedSaleTest {
   }
 
   @Test
-  void shouldNotReopenWhatTheOrganiserClosedBefore() {
+  void shouldNotReopenASaleThatTheOrganiserClosedBefore() {
     shard.done(new SetSaleState(event, SaleState.CLOSED));
     end();
 
@@ -71,7 +71,7 @@ final class EndedSaleTest {
   }
 
   @Test
-  void shouldNotReopenWhatTheOrganiserClosedAfterwards() {
+  void shouldNotReopenASaleThatTheOrganiserClosedAfterwards() {
     end();
     shard.done(new SetSaleState(event, SaleState.CLOSED));
 

@@ -54,7 +54,7 @@ class EventFenceTest {
   }
 
   @Test
-  void shouldFenceAtADeadlineAndGoOn() {
+  void shouldFenceAtADeadlineAndContinue() {
     shard.done(EngineFixture.hold(shard.lease(1), Selection.of(broken, 0, 1)));
     shard.done(shard.hold(1, healthy, 2));
     Corruption.giveTo(state(broken), 0, 77);

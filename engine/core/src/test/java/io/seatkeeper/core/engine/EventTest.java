@@ -62,7 +62,7 @@ class EventTest {
   }
 
   @Test
-  void shouldRefuseEventsThatCannotBe() {
+  void shouldRejectInvalidEvents() {
     EventSettings settings = EventSettings.DEFAULT;
     shard.done(create("show"));
 
@@ -82,7 +82,7 @@ class EventTest {
   }
 
   @Test
-  void shouldRefuseRulesThatCannotBe() {
+  void shouldRejectInvalidRules() {
     int event = shard.event("show");
     for (EventSettings settings :
         List.of(
@@ -131,7 +131,7 @@ class EventTest {
   }
 
   @Test
-  void shouldRefuseAChangeToARuleThatCannotBe() {
+  void shouldRejectAnInvalidRuleChange() {
     int event = shard.event("show", new EventSettings(2, 4, 5000));
 
     for (SettingsChange change :
@@ -144,7 +144,7 @@ class EventTest {
   }
 
   @Test
-  void shouldTakeADeletedEventFromItsTokens() {
+  void shouldRemoveADeletedEventFromItsTokens() {
     int event = shard.event("season.first");
     int other = shard.event("season.second");
     shard.done(

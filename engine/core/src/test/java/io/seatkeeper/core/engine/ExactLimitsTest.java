@@ -18,7 +18,7 @@ class ExactLimitsTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldTakeAHundredObjects() {
+  void shouldAcceptAHundredObjects() {
     int[] objects = IntStream.range(0, 100).toArray();
 
     assertThat(shard.rejected(shard.hold(1, event, objects), Rejection.OBJECT_UNKNOWN))
@@ -27,7 +27,7 @@ class ExactLimitsTest {
   }
 
   @Test
-  void shouldTakeAnOrderNameOfSixtyFourCharacters() {
+  void shouldAcceptAnOrderNameOfSixtyFourCharacters() {
     String order = "o".repeat(64);
 
     shard.done(bookFree(order, "", Selection.of(event, 0)));

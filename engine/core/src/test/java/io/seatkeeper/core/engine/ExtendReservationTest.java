@@ -57,7 +57,7 @@ final class ExtendReservationTest {
   }
 
   @Test
-  void shouldShortenADeadlineOnlyForWhoKnowsIt() {
+  void shouldShortenADeadlineOnlyGivenTheCurrentOne() {
     shard.done(new SwitchBehaviour(VersionedFeature.SAFE_CHANGES.sinceVersion()));
     shard.done(extend(3));
     shard.rejected(extend(1), Rejection.MALFORMED_COMMAND);

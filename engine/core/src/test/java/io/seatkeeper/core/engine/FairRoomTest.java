@@ -83,7 +83,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldLetWhoGotMoreTimeHoldWithTheLeaseOfBefore() {
+  void shouldHonourAddedTimeForTheOriginalLease() {
     Joined joined = room.join(event, 1);
     open();
     TokenLease lease = lease(1, "anna");
@@ -99,7 +99,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldGiveNoTimeToWhoHasNoneLeft() {
+  void shouldNotAddTimeToAnExpiredToken() {
     Joined joined = room.join(event, 1);
     open();
     shard.done(enter(lease(1, "anna"), joined));
@@ -111,7 +111,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldGiveNoMoreTimeThanTheEventTakesAToken() {
+  void shouldCapAddedTimeAtTheEventsMaxHoldTime() {
     shard.done(new LetIn(event, lease(1, "guest")));
 
     shard.done(new AddTime(event, Limits.MAX_HOLD_MILLIS));
@@ -120,7 +120,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldRefuseTimeAndCallsThatAreNone() {
+  void shouldRejectInvalidAddTimeAndCallMoreCommands() {
     int plain = new OrderFixture(shard).draft("plain");
 
     shard.rejected(new AddTime(event, 0), Rejection.MALFORMED_COMMAND);
@@ -132,7 +132,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldCallMoreThroughAPausedDoorAndNoMoreThanWait() {
+  void shouldCallMoreWhilePausedButNoMoreThanAreWaiting() {
     room.join(event, 5);
     shard.advance(60_000);
     room.draw(event);
@@ -144,7 +144,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldGiveANamedBuyerOneTurn() {
+  void shouldAdmitANamedBuyerOnlyOnce() {
     Joined joined = room.join(event, 1);
     open();
     shard.done(enter(lease(1, "anna"), joined));
@@ -178,7 +178,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldKeepTheDoorShutUntilEveryDrawHasItsSeed() {
+  void shouldAdmitNobodyUntilEveryDrawHasItsSeed() {
     room.join(event, 3);
     shard.advance(56_000);
     RecordSeed slow = room.seed(event);
@@ -193,7 +193,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldOpenADrawOfNobodyAgain() {
+  void shouldReopenAnEmptyDraw() {
     shard.advance(56_000);
 
     postpone();
@@ -202,7 +202,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldKeepWhoCameAfterADrawOfNobodyInFront() {
+  void shouldKeepLateJoinersOfAnEmptyDrawInFront() {
     shard.advance(56_000);
     room.join(event, 1);
 
@@ -212,7 +212,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldHavePeopleStandInOrderAfterTheLastDraw() {
+  void shouldQueueInArrivalOrderAfterTheLastAllowedDraw() {
     for (int draw = 0; draw < Limits.ROOM_DRAWS; draw++) {
       room.join(event, 1);
       shard.advance(56_000);
@@ -223,7 +223,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldTakeNoSeedWithoutTheBeaconThatWasNamed() {
+  void shouldRejectASeedWithoutTheAnnouncedBeacon() {
     name("beacon");
     room.join(event, 3);
     shard.advance(56_000);
@@ -236,7 +236,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldTakeNoBeaconThatWasNamedAfterTheClose() {
+  void shouldRejectABeaconAnnouncedAfterTheClose() {
     room.join(event, 3);
     shard.advance(56_000);
 
@@ -246,7 +246,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldRememberABeaconThatWasGivenUp() {
+  void shouldRecordAnAbandonedBeacon() {
     name("beacon");
     room.join(event, 3);
     shard.advance(56_000);
@@ -259,7 +259,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldKnowNoneOfItBeforeItsVersion() {
+  void shouldRejectItsCommandsAtAnOlderFeatureVersion() {
     EngineFixture old = new EngineFixture();
     RoomFixture before = new RoomFixture(old);
     int early = before.scheduled("gala");
@@ -285,7 +285,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
+  void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     drawTwice();
     String file = "behaviour-14/snapshot.txt";
     List<String> snapshot = new ArrayList<>();
@@ -300,7 +300,7 @@ class FairRoomTest {
   }
 
   @Test
-  void shouldSeeEverythingOfDrawsInTheStateHash() {
+  void shouldIncludeAllDrawStateInTheStateHash() {
     drawTwice();
     ShardStateSnapshot image = shard.engine.image();
 

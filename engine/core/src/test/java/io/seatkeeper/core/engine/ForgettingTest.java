@@ -37,7 +37,7 @@ class ForgettingTest {
   }
 
   @Test
-  void shouldForgetTheOldestHoldForANewOne() {
+  void shouldEvictTheOldestHoldOutcomeForANewOne() {
     room(2);
     shard.apply(keyed(1, shard.hold(1, event, 0)));
     shard.apply(keyed(2, shard.hold(2, event, 1)));
@@ -51,7 +51,7 @@ class ForgettingTest {
   }
 
   @Test
-  void shouldForgetAHoldForABookingAndNoBookingForAHold() {
+  void shouldEvictAHoldForABookingButNoBookingForAHold() {
     room(2);
     shard.apply(keyed(1, shard.hold(1, event, 0)));
     shard.apply(keyed(2, bookHeld(1, "o", Selection.of(event, 0))));
@@ -65,7 +65,7 @@ class ForgettingTest {
   }
 
   @Test
-  void shouldRefuseChangesOnlyWhenFirmOutcomesFillTheMemory() {
+  void shouldRejectChangesOnlyWhenPinnedOutcomesFillTheRequestLog() {
     room(2);
     shard.done(shard.hold(1, event, 0, 1, 2));
     shard.done(bookHeld(1, "o", Selection.of(event, 0)));
@@ -79,7 +79,7 @@ class ForgettingTest {
   }
 
   @Test
-  void shouldKeepWhatWasRememberedBeforeTheSwitch() {
+  void shouldKeepOutcomesRecordedBeforeTheVersionSwitch() {
     EngineFixture old = new EngineFixture();
     int show = old.event("show");
     old.apply(keyed(1, old.hold(1, show, 0)));
@@ -93,7 +93,7 @@ class ForgettingTest {
   }
 
   @Test
-  void shouldForgetAFewAtATimeWhenTheMemoryBecameSmaller() {
+  void shouldEvictGraduallyAfterTheRequestLogShrinks() {
     int many = 3 * OutcomeCache.MAX_EVICTIONS_PER_PUT;
     for (int hold = 0; hold < many; hold++) {
       shard.done(shard.hold(1, event, 0));
@@ -108,7 +108,7 @@ class ForgettingTest {
   }
 
   @Test
-  void shouldKnowAfterARestoreWhatMayBeForgotten() {
+  void shouldKeepOutcomesEvictableAfterARestore() {
     room(2);
     shard.done(shard.hold(1, event, 0));
     shard.done(bookHeld(1, "o", Selection.of(event, 0)));
@@ -123,7 +123,7 @@ class ForgettingTest {
 
   /** What makes an order's outcome light: it finds its own traces, however late it comes. */
   @Test
-  void shouldTakeNoStepOfAnOrderTwiceWhenItsAnswerWasForgotten() {
+  void shouldNotRepeatAnOrderStepWhoseOutcomeWasEvicted() {
     shard.done(shard.hold(1, event, 0, 1));
     shard.done(shard.hold(2, event, 2));
     shard.done(shard.hold(3, event, 3));
@@ -157,7 +157,7 @@ class ForgettingTest {
   }
 
   @Test
-  void shouldForgetWhatElseAHoldTokenDid() {
+  void shouldNotPinOtherOutcomesOfAHoldToken() {
     shard.done(shard.hold(1, event, 0, 1));
     shard.done(releaseHeld(1, Selection.of(event, 1)));
     shard.done(new ExtendToken(1, shard.now + EngineFixture.HOLD_MILLIS + 1000));

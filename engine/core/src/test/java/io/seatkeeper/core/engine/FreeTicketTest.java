@@ -44,7 +44,7 @@ final class FreeTicketTest {
   }
 
   @Test
-  void shouldTakeNoFeeForATicketThatCostsNothing() {
+  void shouldChargeNoFeeForAFreeTicket() {
     shard.done(new SwitchBehaviour(VersionedFeature.FREE_TICKETS.sinceVersion()));
 
     assertThat(total("o", seat(event, 0, "adult"), seat(event, 1, "child")))
@@ -60,7 +60,7 @@ final class FreeTicketTest {
   }
 
   @Test
-  void shouldCountAsBeforeUntilTheWholeClusterIsNewer() {
+  void shouldKeepTheOldFeeRuleAtAnOlderFeatureVersion() {
     assertThat(total("o", seat(event, 0, "child"))).isEqualTo(TICKET_FEE + ORDER_FEE);
   }
 }

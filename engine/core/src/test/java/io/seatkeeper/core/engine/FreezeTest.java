@@ -66,7 +66,7 @@ class FreezeTest {
   }
 
   @Test
-  void shouldStillGiveTheRecordedAnswer() {
+  void shouldStillReturnTheRecordedOutcome() {
     Request request = new Request(here.hold(1, event, 0), new RequestKey(1, 2, 3, 4));
     Outcome first = here.apply(request).outcome();
     shards.freeze(2);
@@ -75,7 +75,7 @@ class FreezeTest {
   }
 
   @Test
-  void shouldLetTimeStandStillForWhatIsHeld() {
+  void shouldSuspendHoldDeadlinesWhileFrozen() {
     here.done(here.hold(1, event, 0));
     here.done(here.holdArea(1, event, 3));
     here.advance(DEADLINE - 10);
@@ -119,7 +119,7 @@ class FreezeTest {
   }
 
   @Test
-  void shouldRepeatAndRefuseByEpoch() {
+  void shouldAcceptARepeatedFreezeAndRejectAStaleEpoch() {
     shards.freeze(3);
     assertThat(here.done(new FreezeGroup(GROUP, 3, "there"))).isEqualTo(new GroupFrozen(GROUP, 3));
     here.rejected(new FreezeGroup(GROUP, 3, "elsewhere"), Rejection.MOVE_UNDER_WAY);
@@ -138,7 +138,7 @@ class FreezeTest {
   }
 
   @Test
-  void shouldRefuseAFreezeThatComesAfterItWasGivenUp() {
+  void shouldRejectAFreezeOfAnAbortedMove() {
     here.done(new UnfreezeGroup(GROUP, 2));
 
     here.rejected(new FreezeGroup(GROUP, 2, "there"), Rejection.EPOCH_STALE);
@@ -146,7 +146,7 @@ class FreezeTest {
   }
 
   @Test
-  void shouldTakeALaterMoveOverFromOneThatWasGivenUp() {
+  void shouldLetALaterMoveSupersedeAnAbortedOne() {
     here.done(here.hold(1, event, 0));
     shards.freeze(2);
     here.advance(100);
@@ -158,7 +158,7 @@ class FreezeTest {
   }
 
   @Test
-  void shouldRefuseWhatIsMalformedOrTooEarly() {
+  void shouldRejectMalformedOrPrematureCommands() {
     here.rejected(new FreezeGroup("Season", 2, "there"), Rejection.MALFORMED_COMMAND);
     here.rejected(new FreezeGroup(GROUP, 1, "there"), Rejection.MALFORMED_COMMAND);
     here.rejected(new FreezeGroup(GROUP, 2, "T"), Rejection.MALFORMED_COMMAND);
@@ -168,7 +168,7 @@ class FreezeTest {
   }
 
   @Test
-  void shouldGoOnFromASnapshotOfAFrozenGroup() {
+  void shouldContinueFromASnapshotOfAFrozenGroup() {
     here.done(here.hold(1, event, 0));
     shards.freeze(2);
     EngineFixture restored = here.restored();

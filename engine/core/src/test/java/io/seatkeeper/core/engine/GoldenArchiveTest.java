@@ -70,19 +70,19 @@ final class GoldenArchiveTest {
   }
 
   @Test
-  void shouldWriteTheGroupFileOfThen() {
+  void shouldWriteTheGoldenGroupFile() {
     Golden.assertSame(
         GROUP, List.of(HEX.formatHex(archives.file(archives.archiveGroup("season")))));
   }
 
   @Test
-  void shouldWriteTheDocumentsFileOfThen() {
+  void shouldWriteTheGoldenDocumentsFile() {
     Golden.assertSame(
         DOCUMENTS, List.of(HEX.formatHex(archives.file(archives.archiveDocuments("season")))));
   }
 
   @Test
-  void shouldWriteTheSnapshotOfThen() throws IOException {
+  void shouldWriteTheGoldenSnapshot() throws IOException {
     archives.archiveGroup("season");
     archives.archiveDocuments("season");
 
@@ -93,7 +93,7 @@ final class GoldenArchiveTest {
   }
 
   @Test
-  void shouldLoadTheFilesOfThenWhole() throws IOException {
+  void shouldLoadTheGoldenFilesWhole() throws IOException {
     useGoldenFiles();
     EngineFixture restored = new EngineFixture(restoreGolden());
     List<Archive> summaries = restored.engine.view().indexes().archives();
@@ -108,7 +108,7 @@ final class GoldenArchiveTest {
   }
 
   @Test
-  void shouldReadTheFilesOfThenBlockByBlock() throws IOException {
+  void shouldReadTheGoldenFilesBlockByBlock() throws IOException {
     useGoldenFiles();
     ShardView expected = shard.engine.view();
 

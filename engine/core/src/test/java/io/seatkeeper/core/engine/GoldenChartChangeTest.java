@@ -45,7 +45,7 @@ class GoldenChartChangeTest {
   }
 
   @Test
-  void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
+  void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     List<String> snapshot = new ArrayList<>();
     SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
     Golden.assertSame(FILE, snapshot);

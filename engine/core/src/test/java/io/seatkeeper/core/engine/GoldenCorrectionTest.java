@@ -26,7 +26,7 @@ class GoldenCorrectionTest {
   private static final String FILE = "behaviour-9/snapshot.txt";
 
   @Test
-  void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
+  void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     OrderFixture orders = new OrderFixture();
     EngineFixture shard = orders.shard;
     int event = orders.priced("show");

@@ -21,7 +21,7 @@ class GoldenDeletionTest {
   private static final String FILE = "behaviour-11/snapshot.txt";
 
   @Test
-  void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
+  void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     EngineFixture shard = new EngineFixture();
     shard.done(new SwitchBehaviour(VersionedFeature.SOFT_DELETION.sinceVersion()));
     int event = shard.event("show");

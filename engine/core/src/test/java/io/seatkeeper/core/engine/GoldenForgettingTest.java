@@ -37,7 +37,7 @@ class GoldenForgettingTest {
   private long index = 100;
 
   @Test
-  void shouldForgetAsItDidThen() throws IOException {
+  void shouldEvictOutcomesAsRecorded() throws IOException {
     step(new Command.SwitchBehaviour(6));
     step(new Command.ConfigureShard(shard.engine.view().requestCount() + 7, 50_000));
     for (int seat = 0; seat < 6; seat++) {

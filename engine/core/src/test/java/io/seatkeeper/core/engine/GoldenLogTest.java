@@ -37,7 +37,7 @@ class GoldenLogTest {
   }
 
   @Test
-  void shouldReplayTheLogToTheSameAnswersAndHashes() {
+  void shouldReplayTheLogToTheSameOutcomesAndHashes() {
     SeatEngine engine = new SeatEngine();
     List<String> replayed = new ArrayList<>();
 

@@ -29,7 +29,7 @@ class GoldenMarksTest {
   private static final String FILE = "behaviour-10/snapshot.txt";
 
   @Test
-  void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
+  void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     OrderFixture orders = new OrderFixture();
     EngineFixture shard = orders.shard;
     int event = orders.priced("show");

@@ -38,7 +38,7 @@ class GoldenMoveTest {
   private List<String> snapshot = List.of();
 
   @Test
-  void shouldReplayTheLogToTheSameAnswersHashesAndBytes() throws IOException {
+  void shouldReplayTheLogToTheSameOutcomesHashesAndBytes() throws IOException {
     for (String line : Golden.lines(LOG)) {
       String[] fields = line.split(" ", 8);
       byte[] bytes = HEX.parseHex(fields[4]);
@@ -53,7 +53,7 @@ class GoldenMoveTest {
   }
 
   @Test
-  void shouldMoveAsItDidThen() throws IOException {
+  void shouldMoveAsRecorded() throws IOException {
     int index = 0;
     step(1, ++index, 0, new Command.SwitchBehaviour(2));
     for (GoldenSale.Step step : GoldenSale.steps()) {

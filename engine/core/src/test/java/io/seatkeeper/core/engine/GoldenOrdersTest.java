@@ -56,7 +56,7 @@ class GoldenOrdersTest {
   private long logMillis;
 
   @Test
-  void shouldReplayTheLogToTheSameAnswersHashesAndBytes() throws IOException {
+  void shouldReplayTheLogToTheSameOutcomesHashesAndBytes() throws IOException {
     for (String line : Golden.lines(LOG)) {
       String[] fields = line.split(" ", 7);
       byte[] bytes = HEX.parseHex(fields[3]);
@@ -69,7 +69,7 @@ class GoldenOrdersTest {
   }
 
   @Test
-  void shouldSellAsItDidThen() throws IOException {
+  void shouldSellAsRecorded() throws IOException {
     prepare();
     sell();
     settle();

@@ -47,7 +47,7 @@ class GoldenRoomTest {
   }
 
   @Test
-  void shouldWriteAndRestoreTheSnapshotOfThen() throws IOException {
+  void shouldWriteAndRestoreTheGoldenSnapshot() throws IOException {
     letSomebodyIn();
     List<String> snapshot = new ArrayList<>();
     SnapshotCodec.capture(shard.engine).writeFrames(frame -> snapshot.add(HEX.formatHex(frame)));
@@ -62,7 +62,7 @@ class GoldenRoomTest {
   }
 
   @Test
-  void shouldSeeEverythingOfARoomInTheStateHash() {
+  void shouldIncludeAllWaitingRoomStateInTheStateHash() {
     letSomebodyIn();
     ShardStateSnapshot image = shard.engine.image();
     List<String> unseen = new ArrayList<>();
@@ -82,7 +82,7 @@ class GoldenRoomTest {
   }
 
   @Test
-  void shouldGoOnWhereTheEventMovesTo() {
+  void shouldContinueAfterTheEventMoves() {
     new RoomFixture(shards.target);
     open();
     int leaf = room.position(event, joined, 0) < 2 ? 0 : 1;
@@ -100,7 +100,7 @@ class GoldenRoomTest {
   }
 
   @Test
-  void shouldGiveBackTheTimeInWhichNothingCouldBeBought() {
+  void shouldExtendTheDeadlineByTheTimeSpentFrozen() {
     open();
     int leaf = room.position(event, joined, 0) < 2 ? 0 : 1;
     Entered entered = (Entered) shard.done(room.enter(event, 1, joined, leaf));

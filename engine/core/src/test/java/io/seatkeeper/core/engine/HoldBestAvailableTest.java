@@ -30,7 +30,7 @@ class HoldBestAvailableTest {
   }
 
   @Test
-  void shouldLookAtChannels() {
+  void shouldRespectChannels() {
     shard.done(update(event, EngineFixture.channel(2, "press"), EngineFixture.channel(3, "press")));
 
     assertThat(held(best(event, 2))).isEqualTo(Selection.of(event, 0, 1));
@@ -39,7 +39,7 @@ class HoldBestAvailableTest {
   }
 
   @Test
-  void shouldSkipWhatIsNotOnSale() {
+  void shouldSkipPlacesThatAreNotOnSale() {
     shard.done(update(event, EngineFixture.forSale(2, false), EngineFixture.block(3, "camera")));
 
     assertThat(held(best(event, 2, List.of("front")))).isEqualTo(Selection.of(event, 0, 1));
@@ -58,7 +58,7 @@ class HoldBestAvailableTest {
   }
 
   @Test
-  void shouldHoldAnAccessibleSeatOnlyWhenAsked() {
+  void shouldHoldAnAccessibleSeatOnlyOnRequest() {
     HoldBestAvailable accessible = best(event, 1, true);
 
     assertThat(held(best(event, 1))).isNotEqualTo(Selection.of(event, LONER));
@@ -83,7 +83,7 @@ class HoldBestAvailableTest {
   }
 
   @Test
-  void shouldKeepCapsAndLimits() {
+  void shouldEnforceCapsAndLimits() {
     int strict = shard.event("strict", new EventSettings(2, 3, EngineFixture.HOLD_MILLIS));
 
     shard.rejected(best(strict, 4), Rejection.TOKEN_HOLDS_TOO_MUCH);
@@ -92,7 +92,7 @@ class HoldBestAvailableTest {
   }
 
   @Test
-  void shouldLookAtTheEventThenTheFiltersThenTheToken() {
+  void shouldValidateTheEventThenTheFiltersThenTheToken() {
     TokenLease ended = new TokenLease(1, EngineFixture.WORKSPACE, 0, "");
 
     shard.rejected(best(99, 1, List.of("gold")), Rejection.EVENT_UNKNOWN);

@@ -41,7 +41,7 @@ class KeyTest {
   }
 
   @Test
-  void shouldAddKeysToThoseOfTheFounding() {
+  void shouldAddKeysToTheWorkspacesInitialOnes() {
     switchBehaviour();
 
     assertThat(shard.done(new AddKey(WORKSPACE, "shop", true, HASH)))
@@ -52,7 +52,7 @@ class KeyTest {
   }
 
   @Test
-  void shouldKeepWhatAKeyIsFor() throws IOException {
+  void shouldStoreTheRoleOfAKey() throws IOException {
     shard.done(new SwitchBehaviour(VersionedFeature.ROLES.sinceVersion()));
     shard.done(new AddKey(WORKSPACE, "till-2", true, HASH, KeyRole.BOX_OFFICE));
 
@@ -64,7 +64,7 @@ class KeyTest {
   }
 
   @Test
-  void shouldGiveNoKeyARoleBeforeAllNodesKnowThem() {
+  void shouldRejectKeyRolesAtAnOlderFeatureVersion() {
     switchBehaviour();
 
     shard.rejected(
@@ -92,7 +92,7 @@ class KeyTest {
   }
 
   @Test
-  void shouldRefuseKeysThatCannotBe() {
+  void shouldRejectInvalidKeys() {
     switchBehaviour();
 
     shard.rejected(new AddKey("nobody", "shop", true, HASH), Rejection.WORKSPACE_UNKNOWN);
@@ -104,7 +104,7 @@ class KeyTest {
   }
 
   @Test
-  void shouldTakeSoManyKeysOnly() {
+  void shouldLimitTheNumberOfKeys() {
     switchBehaviour();
     for (int key = 2; key < Limits.KEYS; key++) {
       shard.done(new AddKey(WORKSPACE, "key-" + key, false, "%064x".formatted(key)));
@@ -114,7 +114,7 @@ class KeyTest {
   }
 
   @Test
-  void shouldKnowNothingOfThemAtAnOlderBehaviour() {
+  void shouldRejectKeyCommandsAtAnOlderFeatureVersion() {
     shard.rejected(new AddKey(WORKSPACE, "shop", true, HASH), Rejection.BEHAVIOUR_TOO_OLD);
     shard.rejected(new RevokeKey(WORKSPACE, "public"), Rejection.BEHAVIOUR_TOO_OLD);
   }

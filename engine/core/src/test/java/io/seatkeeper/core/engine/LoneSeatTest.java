@@ -37,7 +37,7 @@ final class LoneSeatTest {
   }
 
   @Test
-  void shouldRefuseToLeaveOneAtEitherEndOfARow() {
+  void shouldRejectLeavingALoneSeatAtEitherEndOfARow() {
     refuseLoneSeats();
 
     assertThat(alone(1, 2)).isEqualTo("A-1");
@@ -47,7 +47,7 @@ final class LoneSeatTest {
   }
 
   @Test
-  void shouldRefuseToLeaveOneBesideWhatOthersHave() {
+  void shouldRejectLeavingALoneSeatBesideTakenSeats() {
     refuseLoneSeats();
     shard.done(shard.hold(2, event, 5));
 
@@ -56,7 +56,7 @@ final class LoneSeatTest {
   }
 
   @Test
-  void shouldRefuseToLeaveOneBetweenTwoPartsOfAChoice() {
+  void shouldRejectLeavingALoneSeatWithinASelection() {
     refuseLoneSeats();
 
     assertThat(alone(0, 2)).isEqualTo("A-2");
@@ -79,7 +79,7 @@ final class LoneSeatTest {
   }
 
   @Test
-  void shouldLeaveBuyersTheirChoiceUnlessTheEventRefusesIt() {
+  void shouldAllowLoneSeatsUnlessTheEventForbidsThem() {
     shard.done(byBuyer(1, 1, 2));
   }
 }

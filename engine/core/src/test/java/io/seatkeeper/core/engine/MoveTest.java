@@ -48,7 +48,7 @@ class MoveTest {
   private final int event = here.event("season.first", new EventSettings(3, 100, 3_600_000));
 
   @Test
-  void shouldBringEverythingOfItsEvents() {
+  void shouldMoveAllStateOfItsEvents() {
     here.done(here.hold(1, event, 0));
     here.done(here.holdArea(1, event, 2));
     here.done(bookFree("order-1", "bea", Selection.of(event, 1), EngineFixture.area(event, 2)));
@@ -78,7 +78,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldRefuseAnActivationThatComesAfterTheMoveWasGivenUp() {
+  void shouldRejectActivationAfterTheMoveWasAborted() {
     shards.freeze(2);
     there.done(new UnfreezeGroup(GROUP, 2));
     there.rejected(MoveFixture.whole(2, shards.export(2)), Rejection.EPOCH_STALE);
@@ -92,7 +92,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldKeepAGroupOutThatWouldComeBack() {
+  void shouldRejectAReturningGroupAfterItsMoveWasAborted() {
     shards.freeze(2);
     there.done(MoveFixture.whole(2, shards.export(2)));
     here.done(new ForgetGroup(GROUP, 2));
@@ -175,7 +175,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldAnswerARepeatedRequestAsBefore() {
+  void shouldReturnTheSameOutcomeForARepeatedRequest() {
     RequestKey key = new RequestKey(9, 8, 7, 6);
     Request hold = new Request(here.hold(1, event, 0), key);
     ObjectsHeld held = (ObjectsHeld) here.apply(hold).outcome();
@@ -196,7 +196,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldRememberAnswersForTheRestOfTheirWindow() {
+  void shouldKeepOutcomesForTheRestOfTheirWindow() {
     for (EngineFixture shard : List.of(here, there)) {
       shard.apply(Request.unkeyed(new ConfigureShard(100, 10_000)));
     }
@@ -224,7 +224,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldFreeWhatComesToATokenThatWasEndedThere() {
+  void shouldReleaseHoldsOfATokenThatHasEndedOnTheTarget() {
     here.done(here.hold(1, event, 0));
     there.done(EngineFixture.end(there.lease(1)));
 
@@ -258,7 +258,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldComeBack() {
+  void shouldMoveAGroupBackToItsSourceShard() {
     here.done(here.hold(1, event, 0));
     shards.move(2);
     there.done(there.hold(2, event, 3));
@@ -276,7 +276,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldTakeItInPiecesAndAnyPieceAgain() {
+  void shouldAcceptChunksAndRepeatedChunks() {
     here.done(here.hold(1, event, 0));
     shards.freeze(2);
     List<ActivateGroupChunk> pieces = MoveFixture.pieces(2, shards.export(2), 3);
@@ -298,7 +298,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldDropPiecesThatNothingFollows() {
+  void shouldDropTheChunksOfAnAbandonedTransfer() {
     shards.freeze(2);
     List<ActivateGroupChunk> pieces = MoveFixture.pieces(2, shards.export(2), 2);
     there.done(pieces.get(0));
@@ -309,7 +309,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldSayWhatIsMissing() {
+  void shouldReportMissingPrerequisitesOnTheTarget() {
     shards.freeze(2);
     byte[] bytes = shards.export(2);
     EngineFixture empty = new EngineFixture(new SeatEngine());
@@ -332,7 +332,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldRefuseWhatIsInTheWay() {
+  void shouldRejectAGroupThatConflictsWithTheTarget() {
     shards.freeze(2);
     byte[] bytes = shards.export(2);
     int taken = there.event("gala");
@@ -347,7 +347,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldRefuseWhatTheRequestLogHasNoRoomFor() {
+  void shouldRejectAGroupThatOverflowsTheRequestLog() {
     here.done(here.hold(1, event, 0));
     there.apply(Request.unkeyed(new ConfigureShard(1, 86_400_000)));
     shards.freeze(2);
@@ -394,7 +394,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldNumberEventsApart() {
+  void shouldGiveEachShardDistinctEventNumbers() {
     there.done(new NumberEvents(1000, 1001));
     shards.move(2);
 

@@ -65,7 +65,7 @@ class MovingStateHashTest {
   }
 
   @Test
-  void shouldComeBackFromASnapshot() throws IOException {
+  void shouldSurviveASnapshot() throws IOException {
     EngineFixture shard = shard();
     List<byte[]> frames = new ArrayList<>();
     SnapshotCodec.capture(shard.engine).writeFrames(frames::add);

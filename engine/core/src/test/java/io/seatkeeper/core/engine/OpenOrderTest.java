@@ -57,7 +57,7 @@ class OpenOrderTest {
   }
 
   @Test
-  void shouldAnswerAReopeningThatNamesTheSame() {
+  void shouldAcceptAReopeningWithTheSameItems() {
     shard.done(shard.hold(1, event, 0));
     shard.done(shard.holdArea(1, event, 2));
     OrderItem area = new OrderItem(event, AREA, 2, "");
@@ -73,7 +73,7 @@ class OpenOrderTest {
 
   @ParameterizedTest
   @MethodSource("others")
-  void shouldRefuseAReopeningThatNamesSomethingElse(List<OrderItem> items) {
+  void shouldRejectAReopeningWithOtherItems(List<OrderItem> items) {
     assertThat(event).isEqualTo(1);
     shard.done(shard.hold(1, event, 0));
     shard.done(shard.holdArea(1, event, 2));
@@ -95,7 +95,7 @@ class OpenOrderTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoOrder() {
+  void shouldRejectAMalformedOrder() {
     shard.done(shard.hold(1, event, 0));
 
     assertThat(shard.rejected(order("", 1, ""), Rejection.MALFORMED_COMMAND)).isEqualTo("order");
@@ -112,7 +112,7 @@ class OpenOrderTest {
   }
 
   @Test
-  void shouldTakeAHundredItemsAndNoMore() {
+  void shouldAcceptAtMostAHundredItems() {
     shard.done(shard.hold(1, event, 0));
     OrderItem item = seat(event, 0, "");
 
@@ -125,7 +125,7 @@ class OpenOrderTest {
   }
 
   @Test
-  void shouldRefuseAnOrderOfNothingOrOfOtherEvents() {
+  void shouldRejectAnEmptyOrderOrOneOfOtherEvents() {
     int stranger = orders.priced("stranger");
     shard.done(shard.hold(1, event, 0));
     shard.done(shard.hold(1, stranger, 0));
@@ -143,7 +143,7 @@ class OpenOrderTest {
   }
 
   @Test
-  void shouldAddUpWhatIsOrderedOfAnArea() {
+  void shouldSumTheOrderedQuantitiesOfAnArea() {
     shard.done(shard.holdArea(1, event, 3));
     OrderItem one = new OrderItem(event, AREA, 1, "");
     OrderItem two = new OrderItem(event, AREA, 2, "adult");
@@ -204,7 +204,7 @@ class OpenOrderTest {
   }
 
   @Test
-  void shouldAnswerAStepOfTheSaleThatIsTakenAlready() {
+  void shouldAcceptSettingTheCurrentSaleStateAgain() {
     assertThat(shard.done(new SetSaleState(event, SaleState.ON_SALE)))
         .isEqualTo(new SaleStateSet(event, SaleState.ON_SALE));
     shard.rejected(new SetSaleState(99, SaleState.PAUSED), Rejection.EVENT_UNKNOWN);

@@ -96,7 +96,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldSaveLessOncePlacesAreGivenBack() {
+  void shouldReduceTheDiscountWhenPlacesAreReturned() {
     shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     opened("o1", 1, TENTH, 0, 1);
     shard.done(confirm(event, "o1"));
@@ -111,7 +111,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldSaveAsMuchWithAnotherPlaceAtTheSamePrice() {
+  void shouldKeepTheDiscountForAnotherPlaceAtTheSamePrice() {
     shard.done(new SwitchBehaviour(VersionedFeature.CAPTURING.sinceVersion()));
     opened("o1", 1, TENTH, 0, 1);
     shard.done(confirm(event, "o1"));
@@ -125,7 +125,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldNeverAskForMoreThanTheExactAmount() {
+  void shouldNeverChargeMoreThanTheExactAmount() {
     assertThat(new OrderCode("a", 0, 33, 0, List.of()).discountedPrice(999, "adult"))
         .isEqualTo(669);
     assertThat(new OrderCode("a", 0, 0, 1500, List.of()).discountedPrice(999, "adult")).isZero();
@@ -143,7 +143,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldAskNoFeeForWhatBecomesFree() {
+  void shouldChargeNoFeeForATicketThatBecomesFree() {
     OrderView order = opened("o1", 1, new OrderCode("press", 0, 100, 0, List.of()), 0, 1);
 
     assertThat(order.total()).isZero();
@@ -183,7 +183,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldGetTheUseBackFromEveryOrderThatEnds() {
+  void shouldReleaseTheCodeUseOfEveryOrderThatEnds() {
     opened("cancelled", 1, limited(4), 0);
     opened("voided", 2, limited(4), 1);
     opened("returned", 3, limited(4), 2);
@@ -202,7 +202,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldAnswerARepeatWithTheSameCodeOnly() {
+  void shouldAcceptARepeatOnlyWithTheSameCode() {
     opened("o1", 1, limited(1), 0);
 
     shard.done(open("o1", 1, limited(1)));
@@ -210,7 +210,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldForgetTheCodesOfADeletedEvent() {
+  void shouldPurgeTheCodesOfADeletedEvent() {
     int second = orders.priced("season.second");
     OrderCode free = new OrderCode("press", 0, 100, 0, List.of());
     shard.done(shard.hold(1, event, 0));
@@ -228,7 +228,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldRefuseACodeThatIsNotPossible() {
+  void shouldRejectAnInvalidCode() {
     shard.done(shard.hold(1, event, 0));
     List<OrderCode> wrong =
         List.of(
@@ -247,7 +247,7 @@ final class OrderCodeTest {
   }
 
   @Test
-  void shouldNotKnowCodesBeforeTheSwitch() {
+  void shouldRejectCodesAtAnOlderFeatureVersion() {
     OrderFixture before = new OrderFixture();
     int show = before.priced("show");
     before.shard.done(before.shard.hold(1, show, 0));

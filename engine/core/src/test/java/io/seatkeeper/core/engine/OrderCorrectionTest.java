@@ -145,7 +145,7 @@ final class OrderCorrectionTest {
   }
 
   @Test
-  void shouldReturnWhatWasPaidTooMuch() {
+  void shouldRefundAnOverpayment() {
     shard.done(correct(new int[0], List.of(current(event, BACK_SEAT)), 0, 0));
     shard.done(pays("counter-1", BACK + 50));
 
@@ -153,7 +153,7 @@ final class OrderCorrectionTest {
   }
 
   @Test
-  void shouldTakeThePriceThatIsGiven() {
+  void shouldUseTheGivenPrice() {
     NewPlace same = new NewPlace(seat(event, BACK_SEAT, "child"), FRONT);
 
     shard.done(correct(new int[] {0}, List.of(same), 0, 0));
@@ -208,7 +208,7 @@ final class OrderCorrectionTest {
   }
 
   @Test
-  void shouldReturnAPaymentByMistakeWhole() {
+  void shouldRefundAMistakenPaymentInFull() {
     shard.done(giveBack(0, 0));
     shard.done(new RecordPayment(event, "o1", "again", true));
 
@@ -228,7 +228,7 @@ final class OrderCorrectionTest {
   }
 
   @Test
-  void shouldTellItsMoneyInEachEvent() {
+  void shouldReportItsRevenuePerEvent() {
     int second = orders.priced("season.second");
     NewPlace other = current(second, BACK_SEAT);
 
@@ -264,7 +264,7 @@ final class OrderCorrectionTest {
   }
 
   @Test
-  void shouldRefuseWhoeverHasNotSeenTheLastCorrection() {
+  void shouldRejectACorrectionBasedOnAStaleOrder() {
     Command first = giveBack(0, 0);
     shard.done(first);
 
@@ -272,7 +272,7 @@ final class OrderCorrectionTest {
   }
 
   @Test
-  void shouldRefuseWhatDoesNotFitTheOrder() {
+  void shouldRejectACorrectionThatDoesNotMatchTheOrder() {
     sell("o2", 2, 2, 3);
     int elsewhere = orders.priced("elsewhere");
 

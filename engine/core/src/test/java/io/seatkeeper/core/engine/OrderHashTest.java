@@ -23,7 +23,7 @@ class OrderHashTest {
           "orders\\[.*|events\\[\\d+]\\.(sale|prices|settings)\\..*|tokens\\.uses\\[.*");
 
   @Test
-  void shouldChangeWithEverythingThatOrdersBring() {
+  void shouldChangeWithEveryValueOfTheOrderState() {
     OrderFixture orders = new OrderFixture();
     int event = orders.priced("show");
     int draft = orders.draft("later");

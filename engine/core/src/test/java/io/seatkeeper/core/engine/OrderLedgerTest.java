@@ -109,12 +109,12 @@ final class OrderLedgerTest {
   }
 
   @Test
-  void shouldTakeNoteOfSecondPaymentsOnlyWhereThatIsAskedFor() {
+  void shouldRecordASecondPaymentOnlyOnRequest() {
     shard.rejected(new RecordPayment(event, "o1", "charge-2"), Rejection.PAYMENT_DIFFERS);
   }
 
   @Test
-  void shouldKeepAllThatInSnapshots() throws IOException {
+  void shouldKeepTheLedgerInSnapshots() throws IOException {
     shard.done(second("charge-2"));
     shard.done(back("part", "charge-2", 4_000));
     List<byte[]> frames = new ArrayList<>();
@@ -155,7 +155,7 @@ final class OrderLedgerTest {
   }
 
   @Test
-  void shouldOweNoSecondPaymentUntilTheWholeClusterIsNewer() {
+  void shouldOweNoSecondPaymentAtAnOlderFeatureVersion() {
     OrderFixture older = new OrderFixture();
     int show = older.priced("show");
 

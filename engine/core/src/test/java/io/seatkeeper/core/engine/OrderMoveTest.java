@@ -81,7 +81,7 @@ class OrderMoveTest {
   }
 
   @Test
-  void shouldAnswerARetryInTheTimeOfTheShardThatHasTheGroup() {
+  void shouldConvertARetriedOutcomeToTheTargetShardsTime() {
     int event = here.priced("season.gala");
     here.shard.done(here.shard.hold(1, event, 0));
     here.shard.apply(here.open(event, "o1", 1));
@@ -111,7 +111,7 @@ class OrderMoveTest {
   }
 
   @Test
-  void shouldRefuseOrdersOnAShardThatDoesNotKnowThem() {
+  void shouldRejectOrdersOnAShardAtAnOlderFeatureVersion() {
     MoveFixture old = new MoveFixture();
     OrderFixture newer = new OrderFixture(old.source);
     newer.shard.apply(

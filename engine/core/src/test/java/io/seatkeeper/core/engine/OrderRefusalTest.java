@@ -54,7 +54,7 @@ class OrderRefusalTest {
   }
 
   @Test
-  void shouldRefuseEverythingNewBeforeItsBehaviour() {
+  void shouldRejectOrderCommandsAtAnOlderFeatureVersion() {
     EngineFixture old = new EngineFixture();
     int show = old.event("show");
 
@@ -69,7 +69,7 @@ class OrderRefusalTest {
   }
 
   @Test
-  void shouldRefuseWhatTheTokenDoesNotHold() {
+  void shouldRejectPlacesThatTheTokenDoesNotHold() {
     shard.done(shard.hold(1, event, 0));
 
     shard.rejected(orders.open(event, "o1", 2), Rejection.TOKEN_EXPIRED);
@@ -121,7 +121,7 @@ class OrderRefusalTest {
   }
 
   @Test
-  void shouldRefuseStepsThatDoNotFit() {
+  void shouldRejectInvalidStateTransitions() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
 
     shard.rejected(new ConfirmOrder(event, "o1", ""), Rejection.PAYMENT_NEEDED);
@@ -168,7 +168,7 @@ class OrderRefusalTest {
   }
 
   @Test
-  void shouldCountWhatIsOrderedAgainstABuyersLimit() {
+  void shouldCountOrderedPlacesAgainstABuyersLimit() {
     shard.done(new UpdateEvent(event, null, new SettingsChange.Builder().purchaseLimit(2).build()));
     orders.openTwoSeats(event, "o1", 1, 0, 1);
 

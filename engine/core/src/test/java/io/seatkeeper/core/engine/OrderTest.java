@@ -39,7 +39,7 @@ class OrderTest {
   private final int event = orders.priced("show");
 
   @Test
-  void shouldFreezeWhatEachTicketCosts() {
+  void shouldFreezeThePriceOfEachTicket() {
     shard.done(hold(shard.lease(1), Selection.of(event, 0, 1, 10), area(event, 3)));
 
     Object opened =
@@ -75,7 +75,7 @@ class OrderTest {
   }
 
   @Test
-  void shouldBookWhatIsConfirmedAndAnswerTheSameForEver() {
+  void shouldBookOnConfirmationAndStayIdempotent() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
 
     assertThat(shard.done(confirm(event, "o1"))).isEqualTo(new OrderConfirmed("o1", 2));
@@ -101,7 +101,7 @@ class OrderTest {
   }
 
   @Test
-  void shouldAnswerARepeatedOpeningAndRefuseAnotherOne() {
+  void shouldAcceptARepeatedOpeningAndRejectADifferentOne() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     long payBy = orders.order(event, "o1").payByLogMillis();
     shard.advance(500);
@@ -113,7 +113,7 @@ class OrderTest {
   }
 
   @Test
-  void shouldFreeWhatIsNotPaidInTimeAndNothingElse() {
+  void shouldReleaseOnlyPlacesThatAreNotPaidInTime() {
     shard.done(shard.hold(1, event, 0, 1));
     shard.done(orders.open(event, "o1", 1, seat(event, 0, "adult")));
 
@@ -187,7 +187,7 @@ class OrderTest {
   }
 
   @Test
-  void shouldTakeBackAnAuthorisationThatIsGivenUp() {
+  void shouldReleaseThePlacesOfAVoidedAuthorisation() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     shard.rejected(voidPayment(event, "o1"), Rejection.ORDER_NOT_CONFIRMED);
     shard.done(confirm(event, "o1"));
@@ -248,7 +248,7 @@ class OrderTest {
   }
 
   @Test
-  void shouldGoOnFromAnImageInTheMiddle() {
+  void shouldContinueFromASnapshotTakenMidOrder() {
     orders.openTwoSeats(event, "o1", 1, 0, 1);
     orders.openTwoSeats(event, "o2", 2, 2, 3);
     shard.done(confirm(event, "o2"));

@@ -34,7 +34,7 @@ final class PaidEventTest {
   }
 
   @Test
-  void shouldKeepEveryEveningOfAPassThatIsPaidFor() {
+  void shouldKeepEveryEventOfAPaidPass() {
     upgrade();
 
     assertThat(shard.rejected(new DeleteEvent(friday), Rejection.ORDERS_PAID))
@@ -62,7 +62,7 @@ final class PaidEventTest {
   }
 
   @Test
-  void shouldNotForgetMoneyThatIsToBeReturnedBecauseAnEventIsOver() {
+  void shouldKeepDueRefundsWhenAnEventIsOver() {
     upgrade();
     shard.done(cancel(friday, "pass"));
 
@@ -70,7 +70,7 @@ final class PaidEventTest {
   }
 
   @Test
-  void shouldDeleteAsBeforeUntilTheWholeClusterIsNewer() {
+  void shouldKeepTheOldDeletionRuleAtAnOlderFeatureVersion() {
     shard.rejected(new DeleteEvent(friday, true), Rejection.BEHAVIOUR_TOO_OLD);
     shard.done(new DeleteEvent(friday));
   }

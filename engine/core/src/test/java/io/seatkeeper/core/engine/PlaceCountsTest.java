@@ -34,7 +34,7 @@ class PlaceCountsTest {
   }
 
   @Test
-  void shouldCountWhatIsWithdrawnOnlyWhileItIsFree() {
+  void shouldCountAWithdrawnPlaceOnlyWhileItIsFree() {
     shard.done(shard.hold(1, event, 2));
     shard.done(update(event, block(2, "camera")));
     shard.done(update(event, forSale(2, false)));
@@ -57,7 +57,7 @@ class PlaceCountsTest {
   }
 
   @Test
-  void shouldGoOnCountingFromAnImage() {
+  void shouldContinueCountingAfterASnapshot() {
     shard.done(shard.hold(1, event, 0));
     shard.done(update(event, block(2, "camera")));
 
@@ -69,7 +69,7 @@ class PlaceCountsTest {
   }
 
   @Test
-  void shouldCountForAllOnlyWhatNoChannelKeeps() {
+  void shouldCountOnlyPlacesOutsideChannelsAsFreeToThePublic() {
     shard.done(shard.hold(1, event, 0));
     shard.done(shard.holdArea(1, event, 4));
     shard.done(update(event, block(1, "camera"), channel(2, "fans"), channel(3, "fans")));

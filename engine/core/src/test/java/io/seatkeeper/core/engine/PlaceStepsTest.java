@@ -42,7 +42,7 @@ final class PlaceStepsTest {
   }
 
   @Test
-  void shouldBookWhatIsReservedOrHeldByAnybody() {
+  void shouldBookPlacesReservedOrHeldByAnyToken() {
     shard.done(status("reserved", event, 0));
     shard.done(shard.hold(1, event, 1));
 
@@ -54,7 +54,7 @@ final class PlaceStepsTest {
   }
 
   @Test
-  void shouldFindASeatAsTheStepBeforeLeftIt() {
+  void shouldApplyEachStepToTheResultOfThePreviousOne() {
     shard.done(bookFree("a", "", Selection.of(event, 0)));
 
     shard.done(steps(step(0, 1, "free", 0, ""), step(0, 1, "booked", 0, "b")));
@@ -63,7 +63,7 @@ final class PlaceStepsTest {
   }
 
   @Test
-  void shouldTakeNoStepWhenTheLastIsRefused() {
+  void shouldApplyNoStepWhenTheLastIsRejected() {
     Command twice = steps(step(0, 1, "booked", 0, "a"), step(0, 1, "booked", 0, "b"));
 
     shard.rejected(twice, Rejection.OBJECT_NOT_FREE);
@@ -81,7 +81,7 @@ final class PlaceStepsTest {
   }
 
   @Test
-  void shouldLeaveWhatAnotherTokenHoldsWhenItNamesOne() {
+  void shouldNotTakeAnotherTokensHoldWhenATokenIsNamed() {
     shard.done(shard.hold(1, event, 0));
 
     shard.rejected(steps(step(0, 1, "free", 2, "")), Rejection.NOT_HELD_BY_TOKEN);
@@ -93,7 +93,7 @@ final class PlaceStepsTest {
   }
 
   @Test
-  void shouldRefuseNoStepsAndTooMany() {
+  void shouldRejectZeroStepsAndTooMany() {
     ObjectStatusStep[] many = new ObjectStatusStep[Limits.STEPS_PER_COMMAND + 1];
     Arrays.fill(many, step(0, 1, "free", 0, ""));
 
@@ -102,7 +102,7 @@ final class PlaceStepsTest {
   }
 
   @Test
-  void shouldRefuseAStepThatCanNeverBeTaken() {
+  void shouldRejectAMalformedStep() {
     String tooLong = "x".repeat(Limits.EXTRA_DATA_BYTES + 1);
 
     shard.rejected(steps(step(AREA, 0, "booked", 0, "a")), Rejection.QUANTITY_INVALID);
@@ -173,7 +173,7 @@ final class PlaceStepsTest {
   }
 
   @Test
-  void shouldTakeNoStepsBeforeItsVersion() {
+  void shouldRejectStepsAtAnOlderFeatureVersion() {
     shard.rejected(
         new ChangePlaces(List.of(step(0, 1, "free", 0, ""))), Rejection.BEHAVIOUR_TOO_OLD);
   }

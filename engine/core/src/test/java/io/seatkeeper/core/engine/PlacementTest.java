@@ -77,7 +77,7 @@ class PlacementTest {
   }
 
   @Test
-  void shouldRefuseWhatIsUnknownOrMalformed() {
+  void shouldRejectUnknownOrMalformedPlacements() {
     assertThat(main.rejected(new BeginMove("season", "s2"), Rejection.GROUP_UNKNOWN))
         .isEqualTo("season");
     main.rejected(new FinishMove("season", 2), Rejection.GROUP_UNKNOWN);

@@ -51,7 +51,7 @@ final class ProlongOrderTest {
   }
 
   @Test
-  void shouldBeConfirmedInTheTimeItGot() {
+  void shouldBeConfirmableWithinTheExtension() {
     shard.done(until(payBy));
     shard.advance(PAY_MILLIS + 1);
 
@@ -61,7 +61,7 @@ final class ProlongOrderTest {
   }
 
   @Test
-  void shouldGetMoreTimeOnce() {
+  void shouldBeProlongedOnlyOnce() {
     shard.done(until(payBy));
 
     shard.done(until(payBy));
@@ -74,7 +74,7 @@ final class ProlongOrderTest {
   }
 
   @Test
-  void shouldRefuseMoreThanTheLongestHoldOfTheEvent() {
+  void shouldRejectMoreThanTheMaxHoldTimeOfTheEvent() {
     long longest = EventSettings.DEFAULT.maxHoldMillis();
 
     shard.rejected(until(shard.now + longest + 1), Rejection.TOKEN_LEASE_TOO_LONG);

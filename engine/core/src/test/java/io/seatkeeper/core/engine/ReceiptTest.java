@@ -83,7 +83,7 @@ final class ReceiptTest {
   }
 
   @Test
-  void shouldGiveNoneToWhatIsFreeOrWasPaidBefore() {
+  void shouldGiveNoNumberToFreeOrPreviouslyPaidOrders() {
     sell(orders, "old", 1, 0);
     switchBehaviour();
     int free = fixture.event("free");
@@ -99,7 +99,7 @@ final class ReceiptTest {
   }
 
   @Test
-  void shouldCountOnWhereTheEventMovesTo() {
+  void shouldContinueNumberingAfterTheEventMoves() {
     MoveFixture move = new MoveFixture();
     OrderFixture here = new OrderFixture(move.source);
     OrderFixture there = new OrderFixture(move.target);

@@ -66,7 +66,7 @@ final class RefundFailureTest {
   }
 
   @Test
-  void shouldTakeNoNoteOfTheSameRefundAnyMore() {
+  void shouldIgnoreRepeatedReportsOfAFailedRefund() {
     shard.done(cancel(event, "o1"));
     shard.done(returned("r1", "", 0));
     shard.done(cameBack("r1"));
@@ -78,7 +78,7 @@ final class RefundFailureTest {
   }
 
   @Test
-  void shouldOweOnlyThePartThatCameBack() {
+  void shouldOweOnlyThePartWhoseRefundFailed() {
     shard.done(cancel(event, "o1"));
     shard.done(returned("part", "", 4000));
     shard.done(returned("rest", "", 0));
@@ -103,7 +103,7 @@ final class RefundFailureTest {
   }
 
   @Test
-  void shouldLeaveTheOrdersOwnRefundWhenThatOfASecondPaymentCameBack() {
+  void shouldKeepTheOrdersOwnRefundWhenThatOfASecondPaymentFails() {
     shard.done(new RecordPayment(event, "o1", "twice", true));
     shard.done(cancel(event, "o1"));
     shard.done(returned("own", "pay-o1", 0));
@@ -116,7 +116,7 @@ final class RefundFailureTest {
   }
 
   @Test
-  void shouldOweThePriceOfAPlaceThatWasGivenBack() {
+  void shouldOweThePriceOfAReturnedPlace() {
     shard.done(new CorrectOrder(event, "o1", 0, List.of(seat(event, 0, "")), List.of(), 0, 0));
     shard.done(returned("r1", "", 0));
     assertMoney(OrderState.CAPTURED, 0, 5150);
@@ -140,7 +140,7 @@ final class RefundFailureTest {
   }
 
   @Test
-  void shouldHearOfTheFailureBeforeTheSuccess() {
+  void shouldIgnoreASuccessReportedAfterTheFailure() {
     shard.done(cancel(event, "o1"));
 
     shard.done(cameBack("r1"));

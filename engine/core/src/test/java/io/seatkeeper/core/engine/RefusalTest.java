@@ -32,7 +32,7 @@ class RefusalTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldRefuseNothing() {
+  void shouldRejectAnEmptySelection() {
     shard.rejected(EngineFixture.hold(shard.lease(1)), Rejection.NOTHING_SELECTED);
     shard.rejected(shard.hold(1, event), Rejection.NOTHING_SELECTED);
   }
@@ -104,7 +104,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldBelieveItsOwnRecordOfAToken() {
+  void shouldPreferTheStoredTokenToThePresentedLease() {
     shard.done(shard.hold(1, event, 0));
     TokenLease altered = new TokenLease(1, "other", Long.MAX_VALUE, "somebody else");
 
@@ -138,7 +138,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNotOnSale() {
+  void shouldRejectPlacesThatAreNotOnSale() {
     shard.done(update(event, EngineFixture.forSale(0, false), EngineFixture.block(1, "camera")));
 
     shard.rejected(shard.hold(1, event, 0), Rejection.OBJECT_NOT_FOR_SALE);
@@ -147,7 +147,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldNotSellWhatWasTakenOffSaleWhileHeld() {
+  void shouldNotSellAPlaceTakenOffSaleWhileHeld() {
     shard.done(shard.hold(1, event, 0));
     shard.done(update(event, EngineFixture.block(0, "camera")));
 
@@ -156,7 +156,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldAskForTheChannelOfASeat() {
+  void shouldRequireTheChannelOfASeat() {
     shard.done(update(event, EngineFixture.channel(0, "press")));
 
     assertThat(shard.rejected(shard.hold(1, event, 0), Rejection.CHANNEL_NOT_ALLOWED))
@@ -177,7 +177,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldCapWhatATokenHoldsInAnEvent() {
+  void shouldCapTheHoldsOfATokenPerEvent() {
     int capped = shard.event("capped", new EventSettings(0, 4, EngineFixture.HOLD_MILLIS));
     shard.done(shard.hold(1, capped, 0));
 
@@ -191,7 +191,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldLimitWhatABuyerTakes() {
+  void shouldEnforceThePurchaseLimitOfABuyer() {
     int limited = shard.event("limited", new EventSettings(2, 100, EngineFixture.HOLD_MILLIS));
     shard.done(bookFree("order-1", "bea", Selection.of(limited, 0)));
     TokenLease bea = new TokenLease(1, EngineFixture.WORKSPACE, 5000, "bea");
@@ -236,7 +236,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldReleaseOnlyWhatSomebodyHas() {
+  void shouldReleaseOnlyTakenPlaces() {
     shard.done(shard.hold(1, event, 0));
     shard.done(bookFree("order-1", "", Selection.of(event, 1), area(event, 2)));
 
@@ -249,7 +249,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldLookAtTheEventBeforeTheTokenAndAtTheTokenBeforeTheObject() {
+  void shouldValidateTheEventThenTheTokenThenTheObject() {
     shard.done(shard.hold(2, event, 0));
     TokenLease ended = new TokenLease(1, EngineFixture.WORKSPACE, 0, "");
 
@@ -270,7 +270,7 @@ class RefusalTest {
   }
 
   @Test
-  void shouldHoldNothingInAHouseWithoutObjects() {
+  void shouldHoldNothingInAVenueWithoutObjects() {
     shard.storeChart("empty", new VenueBuilder("Empty").build());
     shard.storeChart("hall", new VenueBuilder("Empty").build());
     int empty = shard.event("empty");

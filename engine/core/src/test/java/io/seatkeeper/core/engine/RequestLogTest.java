@@ -34,7 +34,7 @@ class RequestLogTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldAnswerARepeatedRequestWithTheSameOutcome() {
+  void shouldReturnTheSameOutcomeForARepeatedRequest() {
     Request request = new Request(shard.hold(1, event, 0), key(1, 5));
     Outcome first = shard.apply(request).outcome();
     shard.done(EngineFixture.release(event, 0));
@@ -71,7 +71,7 @@ class RequestLogTest {
   }
 
   @Test
-  void shouldForgetWhenTheWindowHasPassed() {
+  void shouldEvictAnOutcomeAfterItsWindow() {
     shard.apply(Request.unkeyed(new ConfigureShard(100, WINDOW)));
     Command book = bookFree("order-1", "", Selection.of(event, 0));
     shard.apply(new Request(book, key(1, 5)));
@@ -112,7 +112,7 @@ class RequestLogTest {
   }
 
   @Test
-  void shouldStillAnswerWhatChangesNothingWhenFull() {
+  void shouldStillAcceptNoOpRequestsWhenFull() {
     Command book = bookFree("order-1", "", Selection.of(event, 0));
     Request first = new Request(book, key(1, 5));
     shard.apply(first);
@@ -126,7 +126,7 @@ class RequestLogTest {
   }
 
   @Test
-  void shouldTakeUnkeyedRequestsWhenFull() {
+  void shouldAcceptUnkeyedRequestsWhenFull() {
     fill();
 
     ApplyResult applied = shard.apply(Request.unkeyed(shard.hold(1, event, 0)));
@@ -145,7 +145,7 @@ class RequestLogTest {
   }
 
   @Test
-  void shouldFindEveryKeyAmongManyAndForgetThemInTurn() {
+  void shouldFindEveryKeyAmongManyAndEvictThemInOrder() {
     int many = 5000;
     shard.apply(Request.unkeyed(new ConfigureShard(many * 2, WINDOW)));
     for (int at = 0; at < many; at++) {

@@ -56,7 +56,7 @@ class RoomRefusalTest {
   }
 
   @Test
-  void shouldRefuseEverythingWhereThereIsNoRoom() {
+  void shouldRejectEveryCommandWithoutAWaitingRoom() {
     int event = shard.event("show");
     Joined elsewhere = room.join(room.scheduled("other"), 1);
 
@@ -100,7 +100,7 @@ class RoomRefusalTest {
   }
 
   @Test
-  void shouldShowAllThatIsKnownOfARoom() {
+  void shouldExposeTheWholeStateOfAWaitingRoom() {
     int event = room.scheduled("show");
     shard.event("without");
     room.join(event, 3);

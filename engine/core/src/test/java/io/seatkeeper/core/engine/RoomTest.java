@@ -36,7 +36,7 @@ class RoomTest {
   private final RoomFixture room = new RoomFixture(shard);
 
   @Test
-  void shouldDrawWhoJoinedInTimeAndPutOthersBehindThemInOrder() {
+  void shouldDrawTimelyJoinersAndQueueLateOnesBehindThem() {
     int event = room.scheduled("show");
     Joined early = room.join(event, 7);
     Joined alsoEarly = room.join(event, 3);
@@ -79,7 +79,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldSellToNobodyWhoHasNotComeIn() {
+  void shouldSellOnlyToAdmittedBuyers() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 2);
     shard.advance(60_000);
@@ -119,7 +119,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldRestoreARoomThatWasTakenAwayAfterAGuestCameIn() {
+  void shouldRestoreARoomThatWasRemovedAfterAGuestEntered() {
     int event = room.scheduled("show");
     shard.done(new LetIn(event, shard.lease(1)));
     shard.done(new SetRoom(event, WaitingRoomSettings.NONE));
@@ -130,7 +130,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldGiveWhoAsksAgainTheSameTokenUntilItsTimeIsOver() {
+  void shouldReturnTheSameTokenOnReentryUntilItExpires() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
     shard.advance(60_000);
@@ -147,7 +147,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldCountWhoIsInsideAndHasNotBought() {
+  void shouldCountAdmittedVisitorsWhoHaveNotBought() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 4);
     shard.advance(60_000);
@@ -170,7 +170,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldLetSomebodyInOnceMoreWhoHasJoinedAgain() {
+  void shouldReadmitAVisitorWhoHasRejoined() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 1);
     Joined twice = room.joinAgain(joined);
@@ -188,7 +188,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldLetInNoMoreThanTheSaleServes() {
+  void shouldAdmitNoMoreThanTheAdmissionLimit() {
     int event = room.scheduled("show");
     Joined joined = room.join(event, 3);
     shard.advance(60_000);
@@ -202,7 +202,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldKeepTheDoorShutWhilePausedOrNotDrawnOrNotOnSale() {
+  void shouldAdmitNobodyWhilePausedOrNotDrawnOrNotOnSale() {
     int event = room.scheduled("show");
     room.join(event, 3);
     DoorMoved shut = new DoorMoved(event, 0, 0);
@@ -222,7 +222,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldRefuseWhoIsNotInLine() {
+  void shouldRejectAVisitorWhoIsNotInLine() {
     int event = room.scheduled("show");
     int other = room.scheduled("other");
     Joined joined = room.join(event, 5);
@@ -279,7 +279,7 @@ class RoomTest {
   }
 
   @Test
-  void shouldTakeOneSeedOnly() {
+  void shouldAcceptOnlyOneSeed() {
     int event = room.scheduled("show");
     room.join(event, 3);
     Bytes milestones = Bytes.copyOf(new byte[64 * 32]);

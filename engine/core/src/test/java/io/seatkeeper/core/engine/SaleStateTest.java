@@ -169,7 +169,7 @@ class SaleStateTest {
   }
 
   @Test
-  void shouldCloseForGood() {
+  void shouldClosePermanently() {
     int event = shard.event("show");
     turn(event, SaleState.CLOSED);
 
@@ -180,7 +180,7 @@ class SaleStateTest {
   }
 
   @Test
-  void shouldNotAnnounceWhatIsOpenAlready() {
+  void shouldNotScheduleASaleThatIsAlreadyOpen() {
     int event = shard.event("show");
 
     shard.rejected(schedule(event, wall() + 5000), Rejection.SALE_STEP_NOT_POSSIBLE);
@@ -190,7 +190,7 @@ class SaleStateTest {
   }
 
   @Test
-  void shouldOpenNothingAtTheEndOfTimeWhereNothingIsAnnounced() {
+  void shouldNotOpenAnUnscheduledSaleAtTheMaxWallTime() {
     SeatEngine engine = shard.engine;
 
     engine.apply(engine.view().index() + 1, shard.now, Long.MAX_VALUE, Request.unkeyed(new Tick()));

@@ -51,7 +51,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldRefuseASeatSomebodyHas() {
+  void shouldRejectATakenSeat() {
     shard.done(shard.hold(1, event, 2));
 
     assertThat(shard.rejected(shard.hold(2, event, 1, 2), Rejection.OBJECT_NOT_FREE))
@@ -129,7 +129,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldReleaseWhoeverHasIt() {
+  void shouldReleaseAPlaceRegardlessOfItsHolder() {
     shard.done(shard.hold(1, event, 2));
     shard.done(bookFree("order-1", "", Selection.of(event, 3)));
 

@@ -32,7 +32,7 @@ final class SetTokenDeadlineTest {
   }
 
   @Test
-  void shouldKeepTheRegisteredDeadlineWhateverALaterLeaseSays() {
+  void shouldKeepTheRegisteredDeadlineDespiteALaterLease() {
     shard.done(endIn(1, 5000));
     long deadline = shard.now + 5000;
 

@@ -58,7 +58,7 @@ class ShardCommandTest {
   }
 
   @Test
-  void shouldStopBeforeABehaviourItDoesNotKnow() {
+  void shouldStopBeforeAnUnknownFeatureVersion() {
     int newest = SeatEngine.NEWEST_BEHAVIOUR;
 
     assertThat(shard.done(new SwitchBehaviour(newest))).isEqualTo(new BehaviourSwitched(newest));
@@ -68,7 +68,7 @@ class ShardCommandTest {
   }
 
   @Test
-  void shouldBeginWithTheOldestBehaviourAndCarryItInTheState() {
+  void shouldStartAtTheOldestFeatureVersionAndKeepItInTheState() {
     assertThat(shard.engine.view().behaviourVersion()).isEqualTo(SeatEngine.OLDEST_BEHAVIOUR);
     assertThat(shard.engine.image().behaviourVersion()).isEqualTo(SeatEngine.OLDEST_BEHAVIOUR);
     assertThat(shard.restored().engine.view().behaviourVersion())
@@ -88,7 +88,7 @@ class ShardCommandTest {
 
   /** Going on with an older behaviour would diverge from the replicas that know the newer one. */
   @Test
-  void shouldNotGoOnFromAStateWhoseBehaviourItDoesNotKnow() {
+  void shouldNotRestoreAStateOfAnUnknownFeatureVersion() {
     shard.engine.state().switchBehaviour(SeatEngine.NEWEST_BEHAVIOUR + 1);
     ShardStateSnapshot newer = shard.engine.image();
     shard.engine.state().switchBehaviour(SeatEngine.OLDEST_BEHAVIOUR - 1);

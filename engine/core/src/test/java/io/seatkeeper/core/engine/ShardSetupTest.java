@@ -39,7 +39,7 @@ class ShardSetupTest {
   }
 
   @Test
-  void shouldGiveUpOnlyUnusedNumbersAfterItsFirstEvent() {
+  void shouldCedeOnlyUnusedNumbersAfterItsFirstEvent() {
     shard.event("gala");
     shard.event("opera");
     shard.rejected(new NumberEvents(1, 3), Rejection.EVENT_NUMBERS_GIVEN);
@@ -64,14 +64,14 @@ class ShardSetupTest {
   }
 
   @Test
-  void shouldRefuseRangesThatAreNone() {
+  void shouldRejectInvalidRanges() {
     shard.rejected(new NumberEvents(0, 5), Rejection.MALFORMED_COMMAND);
     shard.rejected(new NumberEvents(6, 5), Rejection.MALFORMED_COMMAND);
     shard.rejected(new NumberEvents(1, Integer.MAX_VALUE), Rejection.MALFORMED_COMMAND);
   }
 
   @Test
-  void shouldCopyExactlyTheVersionAskedFor() {
+  void shouldCopyExactlyTheRequestedVersion() {
     assertThat(shard.done(copy(7, 0, 1, hall))).isEqualTo(new ChartStored("hall", 7));
     assertThat(shard.done(copy(4, 0, 1, hall))).isEqualTo(new ChartStored("hall", 4));
 
@@ -88,7 +88,7 @@ class ShardSetupTest {
   }
 
   @Test
-  void shouldCopyInPiecesAndTakeAnyAgain() {
+  void shouldCopyInChunksAndAcceptRepeatedOnes() {
     byte[] first = Arrays.copyOf(hall, 100);
     byte[] rest = Arrays.copyOfRange(hall, 100, hall.length);
 
@@ -101,7 +101,7 @@ class ShardSetupTest {
   }
 
   @Test
-  void shouldKeepAVersionThatIsThere() {
+  void shouldKeepAnExistingVersion() {
     shard.done(copy(3, 0, 1, hall));
     long content = shard.engine.view().contentHash();
 
@@ -114,7 +114,7 @@ class ShardSetupTest {
   }
 
   @Test
-  void shouldRefuseWhatCannotBeCopied() {
+  void shouldRejectAnInvalidChartCopy() {
     shard.rejected(copy(0, 0, 1, hall), Rejection.MALFORMED_COMMAND);
     shard.rejected(copy(2, 1, 1, hall), Rejection.MALFORMED_COMMAND);
     shard.rejected(copy(2, 0, 1, new byte[] {9, 9}), Rejection.CHART_UNREADABLE);

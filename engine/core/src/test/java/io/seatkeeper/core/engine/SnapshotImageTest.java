@@ -15,7 +15,7 @@ class SnapshotImageTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldGoOnFromAnImageAsTheOriginalDoes() {
+  void shouldContinueFromAnImageLikeTheOriginal() {
     shard.done(shard.hold(1, event, 3, 1));
     shard.done(shard.holdArea(1, event, 4));
     shard.done(bookHeld(1, "order-1", EngineFixture.area(event, 2), Selection.of(event, 3)));

@@ -33,7 +33,7 @@ class StaleGroupCopyTest {
   }
 
   @Test
-  void shouldAbortOnceTheStaleCopyIsForgotten() {
+  void shouldAbortOnceTheStaleCopyIsPurged() {
     moveAwayAndBeginToMoveBack(15);
     here.rejected(new UnfreezeGroup(GROUP, 3), Rejection.MOVE_UNDER_WAY);
 

@@ -58,7 +58,7 @@ class StateHashTest {
       Pattern.compile("events\\[(\\d+)]\\.(order|buyer)(?:s|Counts)\\[(\\d+)]");
 
   @Test
-  void shouldStayWhatItIs() {
+  void shouldMatchTheGoldenHash() {
     SeatEngine engine = sale();
 
     assertThat(Long.toHexString(engine.view().stateHash())).isEqualTo(Long.toHexString(PINNED));
@@ -85,7 +85,7 @@ class StateHashTest {
 
   /** A sale without an area's bookings or a fence would prove nothing about them. */
   @Test
-  void shouldHaveSomethingOfEverythingInTheSale() {
+  void shouldCoverEveryKindOfStateInTheSampleSale() {
     TreeSet<String> components = new TreeSet<>();
 
     for (Variant variant : ImageVariants.of(sale().image())) {
@@ -174,7 +174,7 @@ class StateHashTest {
 
   @ParameterizedTest
   @MethodSource("pairs")
-  void shouldDependOnTheOrderOnlyWhereAnswersDo(Pair pair) {
+  void shouldDependOnCommandOrderOnlyWhereOutcomesDo(Pair pair) {
     Request first = request(1, pair.first());
     Request second = request(2, pair.second());
 
@@ -185,7 +185,7 @@ class StateHashTest {
   }
 
   @Test
-  void shouldNotDependOnWhereTablesKeepThings() {
+  void shouldNotDependOnTableLayout() {
     EngineFixture one = new EngineFixture();
     int event = one.event("show");
     one.done(one.hold(1, event, 0, 1));

@@ -22,7 +22,7 @@ class StatusTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldTakeTheObjectFromWhoeverHasIt() {
+  void shouldOverrideAnyHoldOrBooking() {
     shard.done(shard.hold(1, event, 0));
     shard.done(bookFree("order-1", "bea", Selection.of(event, 1)));
 
@@ -49,7 +49,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldNotCountWhatHasTheStatusAlready() {
+  void shouldNotCountObjectsThatAlreadyHaveTheStatus() {
     shard.done(status("broken", event, 0));
 
     assertThat(shard.done(status("broken", event, 0, 1))).isEqualTo(new StatusChanged(1));
@@ -57,7 +57,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldLookAtPreviousStatuses() {
+  void shouldCheckPreviousStatuses() {
     shard.done(status("broken", event, 0));
 
     assertThat(
@@ -83,7 +83,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldChangeWhatIsNotForSale() {
+  void shouldChangeObjectsThatAreNotForSale() {
     shard.done(EngineFixture.update(event, EngineFixture.forSale(0, false)));
 
     shard.done(status("broken", event, 0));
@@ -92,7 +92,7 @@ class StatusTest {
   }
 
   @Test
-  void shouldKnowSixtyCustomStatusesAnEvent() {
+  void shouldAllowSixtyCustomStatusesPerEvent() {
     for (int number = 0; number < 60; number++) {
       shard.done(status("custom-" + number, event, 0));
     }

@@ -48,7 +48,7 @@ final class StoppedSaleTest {
   }
 
   @Test
-  void shouldBringPaymentsThatAreUnderWayToTheirEnd() {
+  void shouldCompletePaymentsInProgress() {
     int event = shard.event("show");
     shard.done(shard.hold(1, event, 0));
     shard.done(orders.open(event, "o", 1));
@@ -63,7 +63,7 @@ final class StoppedSaleTest {
   }
 
   @Test
-  void shouldGoOnWithTheStateThatIsSetNext() {
+  void shouldLiftTheStopWhenASaleStateIsSet() {
     int event = shard.event("show");
     stop(event, SaleState.PAUSED);
 
@@ -86,7 +86,7 @@ final class StoppedSaleTest {
   }
 
   @Test
-  void shouldNotOpenByItselfWhatIsStopped() {
+  void shouldNotOpenAStoppedSaleOnSchedule() {
     int event = orders.draft("show");
     stop(event, SaleState.DRAFT);
     shard.done(new ScheduleSale(event, new SaleSchedule(1_000_000 + shard.now + 50, List.of())));
@@ -98,7 +98,7 @@ final class StoppedSaleTest {
   }
 
   @Test
-  void shouldStayStoppedInAnEngineThatGoesOnFromACopy() {
+  void shouldStayStoppedAfterASnapshotRestore() {
     int event = shard.event("show");
     stop(event, SaleState.PAUSED);
 

@@ -21,7 +21,7 @@ class TakenTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldForetellThatASeatIsTaken() {
+  void shouldPredictThatASeatIsTaken() {
     shard.done(shard.hold(1, event, 2));
 
     assertThat(foretold(shard.hold(2, event, 1, 2)))
@@ -30,7 +30,7 @@ class TakenTest {
   }
 
   @Test
-  void shouldForetellThatAnAreaIsFull() {
+  void shouldPredictThatAnAreaIsFull() {
     shard.done(shard.holdArea(1, event, 9));
 
     assertThat(foretold(shard.holdArea(2, event, 2)))
@@ -38,7 +38,7 @@ class TakenTest {
   }
 
   @Test
-  void shouldForetellNothingOnceADeadlineMayHaveGivenSeatsBack() {
+  void shouldPredictNothingOnceAnExpiryMayHaveReleasedSeats() {
     shard.done(shard.hold(1, event, 2));
     Request request = Request.unkeyed(shard.hold(2, event, 2));
 

@@ -92,7 +92,7 @@ final class TicketChangeTest {
   }
 
   @Test
-  void shouldAllowAWithdrawalAgainOnceTheBuyerHasGivenUp() {
+  void shouldAllowAWithdrawalAgainOnceTheBuyerHasCancelled() {
     shard.done(resale.offering("seller", 0));
     resale.open("buyer", 0);
     shard.done(OrderFixture.confirm(event, "buyer"));

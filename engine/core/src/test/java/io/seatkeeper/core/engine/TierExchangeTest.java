@@ -112,7 +112,7 @@ final class TierExchangeTest {
   }
 
   @Test
-  void shouldAskForATypeOnceTheDefaultTierHasEnded() {
+  void shouldRequireATypeOnceTheDefaultTierHasEnded() {
     show.sell("first", 0);
     shard.done(
         new SetPrices(

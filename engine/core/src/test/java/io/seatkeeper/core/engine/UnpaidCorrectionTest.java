@@ -58,7 +58,7 @@ final class UnpaidCorrectionTest {
   }
 
   @Test
-  void shouldLowerWhatIsToBePaidAndRefundNothing() {
+  void shouldLowerTheAmountDueAndRefundNothing() {
     shard.done(giveBack(1, 0, 0));
 
     assertThat(shard.statusOf(event, 1)).isEqualTo("free");
@@ -85,7 +85,7 @@ final class UnpaidCorrectionTest {
   }
 
   @Test
-  void shouldOweWhatAPaymentLacks() {
+  void shouldOweTheShortfallOfAPayment() {
     shard.done(giveBack(1, 0, 0));
 
     shard.done(new RecordPayment(event, "o1", "bank", true, 5000));

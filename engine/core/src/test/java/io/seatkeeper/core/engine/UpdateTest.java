@@ -31,7 +31,7 @@ class UpdateTest {
   private final int event = shard.event("show");
 
   @Test
-  void shouldTellOnlyWhatReallyChanged() {
+  void shouldPublishOnlyActualChanges() {
     ApplyResult applied =
         shard.apply(update(event, forSale(0, true), block(1, "camera"), extraData(2, "aisle")));
 
@@ -47,7 +47,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldTakePropertiesBack() {
+  void shouldClearProperties() {
     shard.done(update(event, block(1, "camera"), forSale(2, false), channel(3, "press")));
     shard.done(update(event, block(1, ""), forSale(2, true), channel(3, "")));
 
@@ -100,7 +100,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldBookAndGiveBackFromTheGeneralAllotmentFirst() {
+  void shouldBookAndReleaseFromTheGeneralAllotmentFirst() {
     shard.done(update(event, allotments(AREA, capacity("fans", 3))));
     shard.done(shard.holdArea(1, event, 5, "fans"));
 
@@ -113,7 +113,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldReorderAllotmentsWithWhatIsTakenInThem() {
+  void shouldReorderAllotmentsWithTheirTakenQuantities() {
     shard.done(update(event, allotments(AREA, capacity("fans", 3), capacity("press", 2))));
     shard.done(shard.holdArea(1, event, 2, "press"));
 
@@ -127,7 +127,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldRefuseAllotmentsSmallerThanWhatIsTaken() {
+  void shouldRejectAllotmentsBelowTheirTakenQuantity() {
     shard.done(update(event, allotments(AREA, capacity("fans", 3))));
     shard.done(shard.holdArea(1, event, 5, "fans"));
 
@@ -142,7 +142,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldRefuseUpdatesThatAreNotPossible() {
+  void shouldRejectInvalidUpdates() {
     for (ObjectUpdate impossible :
         List.of(
             channel(AREA, "press"),
@@ -165,7 +165,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldRefuseSelectionsThatMakeNoSense() {
+  void shouldRejectInvalidSelections() {
     shard.rejected(update(event), Rejection.NOTHING_SELECTED);
     shard.rejected(update(99, forSale(0, false)), Rejection.EVENT_UNKNOWN);
     shard.rejected(update(event, forSale(99, false)), Rejection.OBJECT_UNKNOWN);
@@ -178,7 +178,7 @@ class UpdateTest {
   }
 
   @Test
-  void shouldKnowAThousandChannelsAnEvent() {
+  void shouldAllowAThousandChannelsPerEvent() {
     for (int round = 0; round < 100; round++) {
       ChannelCapacity[] fresh = new ChannelCapacity[10];
       for (int at = 0; at < fresh.length; at++) {

@@ -20,7 +20,7 @@ final class WithdrawnSeatTest {
   }
 
   @Test
-  void shouldNotOrderWhatWasBlockedWhileItWasHeld() {
+  void shouldNotOrderASeatThatWasBlockedWhileHeld() {
     switchBehaviour();
     shard.done(shard.hold(1, event, 0, 1));
     shard.done(EngineFixture.update(event, EngineFixture.block(0, "Camera")));
@@ -52,7 +52,7 @@ final class WithdrawnSeatTest {
   }
 
   @Test
-  void shouldSellAsBeforeUntilTheWholeClusterIsNewer() {
+  void shouldKeepTheOldSaleRuleAtAnOlderFeatureVersion() {
     shard.done(shard.hold(1, event, 0));
     shard.done(EngineFixture.update(event, EngineFixture.block(0, "Camera")));
 

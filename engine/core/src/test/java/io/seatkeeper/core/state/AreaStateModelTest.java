@@ -53,7 +53,7 @@ class AreaStateModelTest {
 
   @ParameterizedTest(name = "-Dseatkeeper.seed={0}")
   @MethodSource("seeds")
-  void shouldKnowWhatAPlainListKnows(long seed) {
+  void shouldAgreeWithAListModel(long seed) {
     Random random = new Random(seed);
     allot(random, new int[] {0, 4, 7}, 9);
     for (int step = 0; step < STEPS; step++) {

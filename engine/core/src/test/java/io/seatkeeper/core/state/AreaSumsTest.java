@@ -35,7 +35,7 @@ class AreaSumsTest {
   }
 
   @Test
-  void shouldNotAddUpWhenMoreIsHeldOrBookedThanAnybodyHas() {
+  void shouldNotAddUpWhenTotalsExceedTheShares() {
     assertThat(area(10, 4, 2).isConsistent()).isFalse();
     assertThat(area(10, 3, 3).isConsistent()).isFalse();
     assertThat(area(10, 2, 2).isConsistent()).isFalse();

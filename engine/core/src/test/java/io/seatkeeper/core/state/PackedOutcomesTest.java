@@ -16,7 +16,7 @@ class PackedOutcomesTest {
   private static final List<String> TEXTS = List.of("", "order-1", "é\uD83C\uDFAB\uDC00\u0000");
 
   @Test
-  void shouldGiveBackWhatWasAdded() {
+  void shouldReturnTheAddedOutcomes() {
     List<Outcome> outcomes = new ArrayList<>();
     for (long number : NUMBERS) {
       int small = (int) number;

@@ -11,7 +11,7 @@ class PlacementGroupOrdersTest {
   private final PlacementGroupOrders orders = new PlacementGroupOrders();
 
   @Test
-  void shouldListWhatIsThereAfterEachChange() {
+  void shouldListTheCurrentOrdersAfterEachChange() {
     OrderView first = order("a", 1);
     OrderView second = order("b", 1);
     orders.put(second);

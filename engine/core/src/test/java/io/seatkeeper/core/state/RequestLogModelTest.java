@@ -44,7 +44,7 @@ class RequestLogModelTest {
 
   @ParameterizedTest(name = "-Dseatkeeper.seed={0}")
   @MethodSource("seeds")
-  void shouldKnowWhatAPlainListKnows(long seed) {
+  void shouldAgreeWithAListModel(long seed) {
     Random random = new Random(seed);
     for (int step = 0; step < STEPS; step++) {
       switch (random.nextInt(20)) {
@@ -62,7 +62,7 @@ class RequestLogModelTest {
   /** More than a chunk of each kind, and more than a bucket of the index takes. */
   @ParameterizedTest(name = "-Dseatkeeper.seed={0}")
   @MethodSource("seeds")
-  void shouldKnowWhatAPlainListKnowsOfMany(long seed) {
+  void shouldAgreeWithAListModelForManyRequests(long seed) {
     Random random = new Random(seed);
     int many = 3 * IdempotencyEntryChunk.FULL;
     for (int count = 0; count < many; count++) {

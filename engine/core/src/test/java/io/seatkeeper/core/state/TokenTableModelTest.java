@@ -52,7 +52,7 @@ class TokenTableModelTest {
 
   @ParameterizedTest(name = "-Dseatkeeper.seed={0}")
   @MethodSource("seeds")
-  void shouldKnowWhatPlainObjectsKnow(long seed) {
+  void shouldAgreeWithAnObjectModel(long seed) {
     Random random = new Random(seed);
     learn(random);
     for (int step = 0; step < STEPS; step++) {

@@ -20,7 +20,7 @@ class QueueDrawHasherTest {
 
   /** Each text is what {@code sha256sum} says of the bytes that ADR 0031 names. */
   @Test
-  void shouldHashWhatTheDocumentsSay() {
+  void shouldHashAsDocumented() {
     byte[] secret = "0123456789abcdef".getBytes(UTF_8);
     byte[] slip = hashes.entryHash("gala", secret);
 
@@ -77,7 +77,7 @@ class QueueDrawHasherTest {
   }
 
   @Test
-  void shouldLeadFromMilestoneToMilestone() {
+  void shouldVerifyEachSegmentBetweenMilestones() {
     byte[] line = hashes.hashLeaf(new byte[32]);
 
     byte[] milestones = Objects.requireNonNull(DrawSeedChain.milestones(line, 1000, () -> true));

@@ -117,7 +117,7 @@ final class BackupEncryptionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"age1pq1", "age1yubikey1", "ssh-ed25519 "})
-  void shouldSayWhichKindOfKeyIsSupported(String prefix) {
+  void shouldReportWhichKindOfKeyIsSupported(String prefix) {
     assertThatThrownBy(() -> new BackupEncryption(List.of(prefix + "q".repeat(1950))))
         .hasMessageContaining("age-keygen -pq=false");
   }

@@ -45,7 +45,7 @@ final class BackupSegmentReaderTest {
   }
 
   @Test
-  void shouldTakeEveryTruncationForATornWrite() throws IOException {
+  void shouldTreatEveryTruncationAsATornWrite() throws IOException {
     for (int length = 0; length <= intact.length; length++) {
       int whole = (length - BackupSegment.HEAD_BYTES) / ENTRY_BYTES;
 

@@ -50,7 +50,7 @@ final class BackupSignatureTest {
   }
 
   @Test
-  void shouldRestoreWhatTheKeysHaveSigned() throws Exception {
+  void shouldRestoreAValidlySignedBackup() throws Exception {
     backUp(OLD, "first");
     backUp(OLD, "second");
 

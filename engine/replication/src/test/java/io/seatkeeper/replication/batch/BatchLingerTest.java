@@ -24,18 +24,18 @@ class BatchLingerTest {
   }
 
   @Test
-  void shouldOpenAfterEveryEntryWhileCallersComeBack() {
+  void shouldLingerAfterEveryEntryWhileCallersReturn() {
     assertThat(openedAfter(5, CALLERS)).containsExactly(0, 1, 2, 3, 4);
   }
 
   @Test
-  void shouldOpenEverMoreRarelyWhileNobodyComesBack() {
+  void shouldLingerEverMoreRarelyWhileNoCallerReturns() {
     assertThat(openedAfter(1_100, 0))
         .containsExactly(0, 2, 5, 10, 19, 36, 69, 134, 263, 520, 777, 1_034);
   }
 
   @Test
-  void shouldNotTakeThoseWhoWaitedAlreadyForThoseWhoComeBack() {
+  void shouldNotCountAlreadyQueuedRequestsAsReturningCallers() {
     queued.set(10 * CALLERS);
     linger.tryOpen(CALLERS, ENTRY_NANOS);
     linger.await();
@@ -44,14 +44,14 @@ class BatchLingerTest {
   }
 
   @Test
-  void shouldOpenAfterEveryEntryAgainOnceCallersComeBack() {
+  void shouldLingerAfterEveryEntryAgainOnceCallersReturn() {
     openedAfter(3, 0);
 
     assertThat(openedAfter(5, CALLERS)).containsExactly(2, 3, 4);
   }
 
   @Test
-  void shouldCloseSoonHoweverLongTheEntryTookAndLeaveRequestsToOthers() {
+  void shouldEndTheLingerSoonHoweverLongTheEntryTook() {
     linger.tryOpen(CALLERS, HOUR_NANOS);
     assertThat(linger.signalArrival()).isTrue();
 

@@ -44,7 +44,7 @@ class CommandBatcherTest {
   @AutoClose private CommandBatcher batcher = batcher((callId, entry) -> new CompletableFuture<>());
 
   @Test
-  void shouldGoOnWhenTheLogDoesNotSayWhatBecameOfAnEntry() {
+  void shouldContinueWhenTheOutcomeOfAnEntryIsUnknown() {
     start((callId, entry) -> CompletableFuture.completedFuture(AppendResult.UNKNOWN));
 
     for (int request = 0; request < 3; request++) {
@@ -55,7 +55,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldGoOnWhenTheLogThrows() {
+  void shouldContinueWhenTheLogThrows() {
     start(
         (callId, entry) -> {
           throw new IllegalStateException("the log is closed");
@@ -68,7 +68,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldGoOnWhenTheLogFailsAnEntry() {
+  void shouldContinueWhenTheLogFailsAnEntry() {
     start((callId, entry) -> CompletableFuture.failedFuture(new IllegalStateException("no")));
 
     for (int request = 0; request < 3; request++) {
@@ -77,7 +77,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldBreakTheNodeAndAnswerEveryoneWhenItsThreadDies() {
+  void shouldFailTheNodeAndAllRequestsWhenItsThreadDies() {
     CompletableFuture<Void> go = new CompletableFuture<>();
     start(
         (callId, entry) -> {
@@ -96,7 +96,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldAnswerEveryoneAtOnceWhenTheNodeBreaks() {
+  void shouldCompleteAllRequestsAtOnceWhenTheNodeFails() {
     start((callId, entry) -> new CompletableFuture<>());
     CompletableFuture<Reply> inFlight = batcher.submit(TICK);
     Nodes.await("it is in flight", () -> batcher.entriesInFlight() == 1);
@@ -110,7 +110,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldRefuseAtOnceWhatWaitsWhenItsNodeLeadsNoMore() {
+  void shouldRejectQueuedCommandsAtOnceOnLosingLeadership() {
     start((callId, entry) -> new CompletableFuture<>());
     CompletableFuture<Reply> inFlight = batcher.submit(TICK);
     Nodes.await("it is in flight", () -> batcher.entriesInFlight() == 1);
@@ -123,7 +123,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldKeepWhatNobodyWantsAnyMoreOutOfTheLog() {
+  void shouldKeepAbandonedCommandsOutOfTheLog() {
     start((callId, entry) -> new CompletableFuture<>());
 
     assertRefused(
@@ -134,7 +134,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldPutWhoAsksAgainAtOnceIntoOneEntryWithWhoWaited() {
+  void shouldBatchImmediateFollowUpsWithQueuedCommands() {
     start((callId, entry) -> new CompletableFuture<>());
     var _ = batcher.submit(TICK);
     Nodes.await("it is in flight", () -> batcher.entriesSubmitted() == 1);
@@ -167,7 +167,7 @@ class CommandBatcherTest {
   }
 
   @Test
-  void shouldAnswerACallerWhoComesAfterTheReplierEnded() {
+  void shouldRespondToACallerAfterTheReplierHasEnded() {
     ReplyThread replyThread = new ReplyThread("late");
     replyThread.start();
     replyThread.close();

@@ -58,7 +58,7 @@ class CommandQueueTest {
   }
 
   @Test
-  void shouldKeepTheLastQuarterOfThePlacesForThoseWhoDoNotBegin() {
+  void shouldReserveTheLastQuarterOfTheQueueForNonHolds() {
     for (int hold = 0; hold < 6; hold++) {
       assertThat(offer(HOLD, hold)).isTrue();
     }
@@ -70,7 +70,7 @@ class CommandQueueTest {
   }
 
   @Test
-  void shouldFindWhoeverWaitsTooLongInEitherLine() {
+  void shouldFindOverdueCommandsInEitherQueue() {
     offer(HOLD, 1);
     offer(BOOKING, 5);
 

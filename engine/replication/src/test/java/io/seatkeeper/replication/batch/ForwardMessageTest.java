@@ -37,7 +37,7 @@ class ForwardMessageTest {
   }
 
   @Test
-  void shouldReadTheAnswersThatWereWritten() {
+  void shouldRoundTripResponses() {
     List<LeaderForwarder.Response> read =
         ForwardMessage.decodeResponses(ForwardMessage.encodeResponses(ANSWERS), ANSWERS.size());
 
@@ -60,7 +60,7 @@ class ForwardMessageTest {
   }
 
   @Test
-  void shouldBeWhatBuildsBeforeTracesReadAndWrite() {
+  void shouldStayCompatibleWithBuildsWithoutTraces() {
     byte[] before = new PeerWriter().text("s1").list(COMMANDS, PeerWriter::bytes).toBytes();
 
     assertThat(new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("", "")).toBytes())
@@ -71,7 +71,7 @@ class ForwardMessageTest {
   }
 
   @Test
-  void shouldCarryCommandsOutWhoseTracesCannotBeRead() {
+  void shouldExecuteCommandsWithUnreadableTraces() {
     byte[] message =
         new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("t", "00-a-b-01")).toBytes();
     int known = new ForwardMessage.ForwardRequest("s1", COMMANDS, List.of("", "")).toBytes().length;
@@ -86,7 +86,7 @@ class ForwardMessageTest {
 
   /** It was once taken for a refusal, and a command that was carried out was sent again. */
   @Test
-  void shouldNotKnowWhatBecameOfACommandWhoseAnswerIsOfANewerBuild() {
+  void shouldReportAnUnknownOutcomeForAResponseOfANewerBuild() {
     byte[] outcomeOfTomorrow = {99, 1};
     byte[] message =
         new PeerWriter()
@@ -100,7 +100,7 @@ class ForwardMessageTest {
   }
 
   @Test
-  void shouldNotKnowWhatBecameOfACommandWhoseCausalTokenIsNone() {
+  void shouldReportAnUnknownOutcomeForAnInvalidCausalToken() {
     byte[] message = ForwardMessage.encodeResponses(ANSWERS.subList(0, 1));
     message[message.length - 2] = '!';
 
@@ -108,7 +108,7 @@ class ForwardMessageTest {
   }
 
   @Test
-  void shouldNotKnowWhatBecameOfCommandsWhoseAnswersAreCutShort() {
+  void shouldReportUnknownOutcomesForTruncatedResponses() {
     byte[] message = ForwardMessage.encodeResponses(ANSWERS);
     for (int length = 0; length < message.length; length++) {
       assertNobodyKnows(Arrays.copyOf(message, length), ANSWERS.size());
@@ -116,7 +116,7 @@ class ForwardMessageTest {
   }
 
   @Test
-  void shouldNotKnowWhichCommandIsMeantWhenAnswersAreMissing() {
+  void shouldReportUnknownOutcomesWhenResponsesAreMissing() {
     assertNobodyKnows(ForwardMessage.encodeResponses(ANSWERS), ANSWERS.size() + 1);
   }
 }

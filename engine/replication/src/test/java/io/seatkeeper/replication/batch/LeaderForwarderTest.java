@@ -30,7 +30,7 @@ class LeaderForwarderTest {
   private static final Batching ONE_COMMAND = new Batching(1, 1 << 20, 64 * 1024, 1, 10_000);
 
   @Test
-  void shouldNotSendWhatNobodyWantsAnyMore() {
+  void shouldNotSendAbandonedCommands() {
     List<List<byte[]>> sent = new CopyOnWriteArrayList<>();
     Transport carrier =
         (commands, contexts) -> {
@@ -54,12 +54,12 @@ class LeaderForwarderTest {
   }
 
   @Test
-  void shouldSayThatNothingWasDoneWhenNothingWasSentToTheLeader() {
+  void shouldReportNotExecutedWhenNothingWasSentToTheLeader() {
     assertFailsAfter(false, ShardUnavailableException.class);
   }
 
   @Test
-  void shouldNotKnowWhatWasDoneWhenTheLeaderLeavesACallUnanswered() {
+  void shouldReportAnUnknownOutcomeWhenTheLeaderDoesNotRespond() {
     assertFailsAfter(true, OutcomeUnknownException.class);
   }
 
@@ -90,7 +90,7 @@ class LeaderForwarderTest {
   }
 
   @Test
-  void shouldCountTheBytesOfWhatWaitsAlsoAfterARefusal() {
+  void shouldCountQueuedBytesCorrectlyAfterARejection() {
     try (LeaderForwarder forwarder =
         new LeaderForwarder("main", ONE_COMMAND, () -> null, () -> 0)) {
       forwarder.start();
@@ -110,7 +110,7 @@ class LeaderForwarderTest {
   }
 
   @Test
-  void shouldRefuseAtOnceWhereNobodyHasLedForAWhile() {
+  void shouldRejectAtOnceAfterAWhileWithoutALeader() {
     AtomicLong nanos = new AtomicLong();
     AtomicInteger looks = new AtomicInteger();
     Supplier<@Nullable Leader> nobody =

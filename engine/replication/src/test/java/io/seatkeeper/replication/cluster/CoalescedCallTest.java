@@ -18,7 +18,7 @@ final class CoalescedCallTest {
           });
 
   @Test
-  void shouldAskOnceMoreForAllWhoCameMeanwhile() {
+  void shouldCallOnceMoreForAllCallersThatArrivedMeanwhile() {
     CompletableFuture<String> first = call.call();
     List<CompletableFuture<String>> meanwhile = List.of(call.call(), call.call());
 
@@ -35,7 +35,7 @@ final class CoalescedCallTest {
   }
 
   @Test
-  void shouldAskAgainAfterAFailure() {
+  void shouldCallAgainAfterAFailure() {
     CompletableFuture<String> failed = call.call();
     CompletableFuture<String> meanwhile = call.call();
 

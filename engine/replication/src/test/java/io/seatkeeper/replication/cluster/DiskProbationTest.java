@@ -9,7 +9,7 @@ class DiskProbationTest {
   private final DiskProbation probation = new DiskProbation();
 
   @Test
-  void shouldTrustADiskThatWasNeverTheReasonToGiveUp() {
+  void shouldTrustADiskWhoseStallNeverCausedAStepDown() {
     probation.recordStall(at(1));
 
     assertThat(probation.isTrusted(at(1))).isTrue();

@@ -61,7 +61,7 @@ class DiskRollbackDetectorTest {
   }
 
   @Test
-  void shouldNotVoteBeforeAnotherNodeHasSaidHowItKnowsThisOne() throws IOException {
+  void shouldNotVoteBeforeAPeerHasReportedThisDirectorysAge() throws IOException {
     assertThatExceptionOfType(IOException.class).isThrownBy(() -> detector.beforeVote(LOG));
 
     detector.onPeerStatus(from("n2", 5, directory.age()));
@@ -71,7 +71,7 @@ class DiskRollbackDetectorTest {
   }
 
   @Test
-  void shouldGiveItsDirectoryUpWhereAnotherNodeKnowsALaterState() throws IOException {
+  void shouldMarkItsDirectoryAsACopyWhenAPeerSawALaterAge() throws IOException {
     detector.onPeerStatus(from("n2", 5, directory.age() + 1));
 
     assertThatExceptionOfType(IOException.class).isThrownBy(() -> detector.beforeVote(LOG));
@@ -83,7 +83,7 @@ class DiskRollbackDetectorTest {
 
   /** A start makes the directory older, as the life that it has lost did. */
   @Test
-  void shouldNotCatchUpWithTheStateThatItHasLost() throws IOException {
+  void shouldDetectARollbackAlthoughItsAgeHasGrownSinceTheStart() throws IOException {
     long atStart = directory.age();
     directory.invalidateCopies();
     long now = directory.age();
@@ -100,7 +100,7 @@ class DiskRollbackDetectorTest {
   }
 
   @Test
-  void shouldTellTheOthersHowItKnewThemAfterAStart() throws IOException {
+  void shouldReportTheStoredPeerAgesAfterARestart() throws IOException {
     detector.onPeerStatus(from("n2", 5, 0));
     detector.savePeerAges();
 

@@ -27,7 +27,7 @@ class FeatureVersionSwitchTest {
   @TempDir private Path root;
 
   @Test
-  void shouldBringAClusterThatAnOlderBuildFoundedToTheNewestVersion() {
+  void shouldUpgradeAClusterOfAnOlderBuildToTheNewestVersion() {
     try (Cluster cluster = Cluster.stableOfSeats(root, 3, 1_000_000);
         ClusterSetup operator = new ClusterSetup(cluster.config(1))) {
       Nodes.submit(cluster.node(0), Request.unkeyed(new SwitchBehaviour(OLDER)));
@@ -47,7 +47,7 @@ class FeatureVersionSwitchTest {
   }
 
   @Test
-  void shouldSwitchNothingWhileAMemberIsAway() {
+  void shouldNotSwitchWhileAMemberIsDown() {
     try (Cluster cluster = Cluster.stableOfSeats(root, 3, 1_000_000)) {
       cluster.stop(cluster.aFollowingVoter("main"));
       int leader = cluster.leader("main");
@@ -62,7 +62,7 @@ class FeatureVersionSwitchTest {
   }
 
   @Test
-  void shouldSwitchNothingToWhatNobodyKnows() {
+  void shouldRejectSwitchToUnknownFeatureVersion() {
     try (Cluster cluster = Cluster.stableOfSeats(root, 1, 1_000_000);
         ClusterSetup operator = new ClusterSetup(cluster.config(0))) {
       assertThatExceptionOfType(PeerRefusedException.class)
@@ -74,7 +74,7 @@ class FeatureVersionSwitchTest {
   }
 
   @Test
-  void shouldKnowWhatItsOwnBuildKnows() {
+  void shouldReportTheFeatureVersionOfItsOwnBuild() {
     assertThat(new NodeBuildInfo("0.1.0", OLDER).supportsVersion(NEWEST)).isFalse();
     assertThat(NodeBuildInfo.current().behaviour()).isEqualTo(NEWEST);
     assertThat(NodeBuildInfo.current().version()).isNotEqualTo("unknown").doesNotContain("$");

@@ -16,7 +16,7 @@ class FlushStallTimerTest {
   }
 
   @Test
-  void shouldBeginAnewWithEachEntryThatIsWritten() {
+  void shouldResetWithEachWrittenEntry() {
     assertThat(look(7, 9, 0)).isZero();
     assertThat(look(7, 9, 300)).isEqualTo(300);
     assertThat(look(8, 9, 350)).isZero();

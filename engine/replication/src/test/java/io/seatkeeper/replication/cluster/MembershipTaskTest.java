@@ -18,7 +18,7 @@ final class MembershipTaskTest {
   }
 
   @Test
-  void shouldSayThatAllWhoAnswerBelongToAnotherCluster() {
+  void shouldReportThatAllRespondingNodesBelongToAnotherCluster() {
     assertThat(MembershipTask.describeResponders(own, List.of(from(restored))))
         .startsWith("the nodes that respond belong to another cluster")
         .contains("'seatkeeper admin join'");

@@ -75,14 +75,14 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldSayHelloSoThatAnEarlierBuildReadsIt() throws IOException {
+  void shouldWriteAHelloThatAnEarlierBuildReads() throws IOException {
     byte[] said = hello(new NodeBuildInfo("0.2.0", 4), 3).toBytes();
 
     assertThat(Arrays.copyOf(said, kept("hello").length)).isEqualTo(kept("hello"));
   }
 
   @Test
-  void shouldReadTheHelloOfALaterBuildThatSaysMore() {
+  void shouldReadAHelloWithExtraFieldsOfALaterBuild() {
     PeerStatus status = hello(NodeBuildInfo.current(), NodeBuildInfo.MINIMUM_VERSION);
     byte[] message = status.toBytes();
 
@@ -99,7 +99,7 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldAnswerWhoDoesNotSayWhoAsks() {
+  void shouldAcceptAStatusRequestWithoutASender() {
     PeerStatusRequest caller = new PeerStatusRequest("c", "n1", "a:1");
 
     assertThat(PeerStatusRequest.decode(new byte[0])).isNull();
@@ -107,7 +107,7 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldRefuseWhoAsksFromNowhere() {
+  void shouldRejectAStatusRequestWithAnInvalidAddress() {
     byte[] question = new PeerWriter().text("c").text("n1").text("nowhere").toBytes();
 
     assertThatExceptionOfType(PeerRefusedException.class)
@@ -116,7 +116,7 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldReadAndSayForwardedCommandsAsAnEarlierBuild() throws IOException {
+  void shouldReadAndWriteForwardedCommandsLikeAnEarlierBuild() throws IOException {
     byte[] book =
         SeatEngineStateMachine.FACTORY.encode(
             Request.unkeyed(
@@ -131,7 +131,7 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldReadAndSayALeadersAnswersAsAnEarlierBuild() throws IOException {
+  void shouldReadAndWriteLeaderResponsesLikeAnEarlierBuild() throws IOException {
     List<LeaderForwarder.Response> read = ForwardMessage.decodeResponses(kept("answers"), 6);
 
     assertThat(read.subList(0, 2))
@@ -151,7 +151,7 @@ class PeerFormatTest {
   }
 
   @Test
-  void shouldReadAndSayWhichGroupIsWhereAsAnEarlierBuild() throws IOException {
+  void shouldReadAndWriteGroupPlacementsLikeAnEarlierBuild() throws IOException {
     List<ShardPlacementView> read = ShardPlacementsMessage.decode(kept("placements"));
 
     assertThat(read)

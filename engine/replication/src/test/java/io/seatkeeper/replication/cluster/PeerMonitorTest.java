@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(180)
 final class PeerMonitorTest {
   @Test
-  void shouldTellABusyNeighbourFromOneThatIsGone() throws IOException {
+  void shouldDistinguishABusyPeerFromADeadOne() throws IOException {
     String gone = "127.0.0.1:" + FreePort.any();
     try (ServerSocket busy = listen();
         PeerChannels peers = new PeerChannels(null)) {

@@ -36,7 +36,7 @@ final class RaftGroupMemberTest {
 
   /** Other nodes are heard while a log begins, as that of personal data does on an open node. */
   @Test
-  void shouldBeAskedWhileItsLogIsBeingOpened() throws Exception {
+  void shouldAcceptQueriesWhileItsLogIsBeingOpened() throws Exception {
     DataDirectory.initialise(root, NodeIdentity.joining(UUID.randomUUID(), 1, 1));
     CompletableFuture<Boolean> answered = new CompletableFuture<>();
     AtomicReference<RaftGroupMember> member = new AtomicReference<>();

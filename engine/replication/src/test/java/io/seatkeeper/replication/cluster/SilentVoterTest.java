@@ -17,7 +17,7 @@ final class SilentVoterTest {
   }
 
   @Test
-  void shouldKeepAVoterThatIsHeardOnOneWay() {
+  void shouldKeepAVoterThatIsReachableInOneDirection() {
     List<SilentVoter> others =
         List.of(voter("a", 10, 10), voter("b", 90_000, 10), voter("c", 10, 90_000));
 
@@ -25,14 +25,14 @@ final class SilentVoterTest {
   }
 
   @Test
-  void shouldWaitAsLongAsItWasTold() {
+  void shouldWaitForTheConfiguredTime() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 60_000, 90_000));
 
     assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).isEmpty();
   }
 
   @Test
-  void shouldReplaceTheOneThatIsSilentForLongest() {
+  void shouldReplaceTheLongestSilentVoter() {
     List<SilentVoter> others =
         List.of(
             voter("a", 10, 10),
@@ -44,14 +44,14 @@ final class SilentVoterTest {
   }
 
   @Test
-  void shouldReplaceNobodyWhileTheLeaderHearsNoMajority() {
+  void shouldReplaceNobodyWhileTheLeaderReachesNoMajority() {
     List<SilentVoter> others = List.of(voter("a", 5_000, 5_000), voter("b", 90_000, 90_000));
 
     assertThat(SilentVoter.findLost(others, REPAIR_AFTER_MILLIS)).isEmpty();
   }
 
   @Test
-  void shouldSeeWhoHasTakenASilentVotersPlace() {
+  void shouldDetectTheSuccessorOfASilentVoter() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 4_000, 4_000));
 
     assertThat(SilentVoter.findReplacedBy(others, peer("x", "b"), "other")).contains(peer("b"));
@@ -60,7 +60,7 @@ final class SilentVoterTest {
   }
 
   @Test
-  void shouldLeaveTheVoteToWhoIsHeardUnderTheSameName() {
+  void shouldLeaveTheVoteToALiveNodeOfTheSameName() {
     List<SilentVoter> others = List.of(voter("a", 10, 10), voter("b", 90_000, 10));
 
     assertThat(SilentVoter.findReplacedBy(others, peer("x", "b"), "n-b")).isEmpty();

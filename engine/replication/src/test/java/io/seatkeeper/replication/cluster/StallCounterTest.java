@@ -8,7 +8,7 @@ class StallCounterTest {
   private final StallCounter stallCounter = new StallCounter(3);
 
   @Test
-  void shouldBeTooLongAfterSoManyLooksAtTheSamePlace() {
+  void shouldReportAStallAfterEnoughChecksWithoutProgress() {
     assertThat(stallCounter.checkStalled(7, true)).isFalse();
     assertThat(stallCounter.checkStalled(7, true)).isFalse();
     assertThat(stallCounter.checkStalled(7, true)).isFalse();
@@ -16,7 +16,7 @@ class StallCounterTest {
   }
 
   @Test
-  void shouldBeginAnewWithAnyProgress() {
+  void shouldResetOnAnyProgress() {
     stallCounter.checkStalled(7, true);
     stallCounter.checkStalled(7, true);
     stallCounter.checkStalled(8, true);
@@ -27,7 +27,7 @@ class StallCounterTest {
   }
 
   @Test
-  void shouldNeverBeTooLongWhereNothingWaits() {
+  void shouldNeverReportAStallWhileNothingIsPending() {
     for (int look = 0; look < 20; look++) {
       assertThat(stallCounter.checkStalled(7, false)).isFalse();
     }

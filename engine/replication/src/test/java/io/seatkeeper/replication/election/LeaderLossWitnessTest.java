@@ -10,17 +10,17 @@ import org.junit.jupiter.api.Test;
 /** Who asks for votes when the leader's process is gone. */
 class LeaderLossWitnessTest {
   @Test
-  void shouldChooseOneOfThoseWhoAreEqual() {
+  void shouldChooseOneOfEqualCandidates() {
     assertThat(chosen(3, voter("a", 2, 7), voter("b", 2, 7))).containsExactly("b");
   }
 
   @Test
-  void shouldChooseWhoHasMore() {
+  void shouldChooseTheCandidateWithTheLongerLog() {
     assertThat(chosen(3, voter("a", 2, 8), voter("b", 2, 7))).containsExactly("a");
   }
 
   @Test
-  void shouldGoByTheTermBeforeTheIndex() {
+  void shouldCompareTheTermBeforeTheIndex() {
     assertThat(chosen(3, voter("a", 3, 5), voter("b", 2, 7))).containsExactly("a");
   }
 
@@ -37,18 +37,18 @@ class LeaderLossWitnessTest {
   }
 
   @Test
-  void shouldPassOverWhoMayNotBeElected() {
+  void shouldSkipIneligibleCandidates() {
     assertThat(chosen(3, voter("a", 2, 7), new LeaderLossWitness("b", 2, 7, 0, false)))
         .containsExactly("a");
   }
 
   @Test
-  void shouldNotCountOnTheVoteOfWhoHasMore() {
+  void shouldNotCountOnTheVoteOfAPeerWithALongerLog() {
     assertThat(chosen(3, voter("a", 2, 7), new LeaderLossWitness("b", 2, 8, 0, false))).isEmpty();
   }
 
   @Test
-  void shouldBeReadAsItIsWritten() {
+  void shouldRoundTripItsEncoding() {
     LeaderLossWitness written = new LeaderLossWitness("a", 2, 7, 1, true);
 
     assertThat(LeaderLossWitness.decode(new PeerReader(written.toBytes()))).isEqualTo(written);

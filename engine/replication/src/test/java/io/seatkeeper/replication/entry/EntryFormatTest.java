@@ -27,7 +27,7 @@ class EntryFormatTest {
   }
 
   @Test
-  void shouldReadWhatWasWritten() {
+  void shouldRoundTripAnEntry() {
     EntryFormat.Reader entry = new EntryFormat.Reader(ENTRY);
 
     assertThat(entry.logMillis()).isEqualTo(5);

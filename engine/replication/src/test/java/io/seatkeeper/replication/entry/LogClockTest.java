@@ -11,7 +11,7 @@ class LogClockTest {
   private final LogClock clock = new LogClock(() -> nanos, () -> wall);
 
   @Test
-  void shouldGoOnFromTheLastAppliedTime() {
+  void shouldContinueFromTheLastAppliedTime() {
     clock.continueFrom(5000, 0);
 
     assertThat(clock.logMillis()).isEqualTo(5000);
@@ -66,7 +66,7 @@ class LogClockTest {
   }
 
   @Test
-  void shouldNotMoveWhatEntriesAreStampedWithByALook() {
+  void shouldNotAdvanceEntryTimestampsOnARead() {
     clock.continueFrom(0, 0);
     wall += 60_000;
     assertThat(clock.peekWallMillis()).isEqualTo(1_060_000);

@@ -38,7 +38,7 @@ class VoterClocksTest {
   }
 
   @Test
-  void shouldCarryOnTheClockOfAVoterThatIsAway() {
+  void shouldExtrapolateTheClockOfAnAbsentVoter() {
     VoterClocks clocks = new VoterClocks(List.of(heard(NOW), heard(NOW)), 0);
 
     assertThat(clocks.median(NOW + HOUR, NANOS + 60_000_000_000L)).isEqualTo(NOW + 60_000 + 5);
@@ -53,7 +53,7 @@ class VoterClocksTest {
   }
 
   @Test
-  void shouldNotLetTimeGoOnBeforeAMajorityWasHeard() {
+  void shouldNotAdvanceTimeBeforeAMajorityHasReported() {
     assertThat(new VoterClocks(List.of(), 2).median(NOW, NANOS)).isNegative();
     assertThat(new VoterClocks(List.of(heard(NOW)), 1).median(NOW + HOUR, NANOS))
         .isEqualTo(NOW + 5);

@@ -75,7 +75,7 @@ final class PersonalDataTableTest {
         "{'email':'ada@example.org'}",
         "['mail','ada@example.org']"
       })
-  void shouldTakeNoOtherFieldForTheAddress(String json) {
+  void shouldNotMistakeAnotherFieldForTheAddress(String json) {
     put(json.replace('\'', '"').getBytes(UTF_8));
 
     assertThat(table.candidatesForAddress("w", "order"::equals, ADA)).isEmpty();

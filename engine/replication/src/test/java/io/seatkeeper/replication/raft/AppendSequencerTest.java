@@ -55,7 +55,7 @@ final class AppendSequencerTest {
   }
 
   @Test
-  void shouldNotTakeForWrittenWhatComesAgain() {
+  void shouldNotTreatAResentRequestAsWritten() {
     var _ = send(1);
 
     var again = send(1, 2);
@@ -66,7 +66,7 @@ final class AppendSequencerTest {
   }
 
   @Test
-  void shouldWriteWhatComesAgainLater() {
+  void shouldWriteARequestThatIsResentLater() {
     var _ = send(1);
     written(0);
 
@@ -76,7 +76,7 @@ final class AppendSequencerTest {
   }
 
   @Test
-  void shouldGoOnAfterARequestThatFailed() {
+  void shouldContinueAfterAFailedRequest() {
     var first = send(1);
     writing.getFirst().completeExceptionally(new IOException("in the way"));
 
@@ -87,7 +87,7 @@ final class AppendSequencerTest {
   }
 
   @Test
-  void shouldLetALeaderSayThatItLivesWhileTheDiskHangs() {
+  void shouldAcceptHeartbeatsWhileTheDiskHangs() {
     var _ = send(1);
 
     var _ = send();
@@ -96,7 +96,7 @@ final class AppendSequencerTest {
   }
 
   @Test
-  void shouldAgreeOnWhatComesAgainWhenItIsCommitted() {
+  void shouldAcknowledgeResentEntriesThatAreCommitted() {
     committed = 2;
 
     var again = send(1, 2);
@@ -108,7 +108,7 @@ final class AppendSequencerTest {
   }
 
   @Test
-  void shouldNotAgreeOnWhatIsNotCommitted() {
+  void shouldNotAcknowledgeUncommittedEntries() {
     committed = 1;
 
     var again = send(1, 2);

@@ -54,7 +54,7 @@ final class FollowerProgressTest {
   }
 
   @Test
-  void shouldCountALateAnswerButNotGoBackForOne() {
+  void shouldCountALateResponseWithoutRewinding() {
     List<SentRequest> underWay = fitAndSendAll();
     progress.onLost(underWay.getFirst());
 
@@ -65,7 +65,7 @@ final class FollowerProgressTest {
   }
 
   @Test
-  void shouldPauseEverLongerUpToABound() {
+  void shouldBackOffUpToABound() {
     List<Long> pauses = new ArrayList<>();
     for (int failure = 0; failure < 10; failure++) {
       progress.onLost(send());
@@ -80,7 +80,7 @@ final class FollowerProgressTest {
   }
 
   @Test
-  void shouldAskToBeWokenForAPauseThatHasJustEnded() {
+  void shouldRequestAWakeUpForAPauseThatHasJustEnded() {
     progress.onLost(send());
     assertThat(progress.canSend()).isFalse();
 

@@ -49,7 +49,7 @@ final class InitialRaftConfigurationTest {
 
   /** Without the other one nobody can write the first entry, which names them too. */
   @Test
-  void shouldKnowOverARestartWhoVotesInALogThatNobodyHasLed() throws IOException {
+  void shouldKeepTheVotersOfANeverLedLogOverARestart() throws IOException {
     DataDirectory.initialise(root, NodeIdentity.founder(1));
     try (DataDirectory directory = DataDirectory.openMember(root)) {
       List<RaftPeer> members = List.of(peer(directory.identity().node()), peer(UUID.randomUUID()));

@@ -34,7 +34,7 @@ final class ListenCheckTest {
   @AutoClose private final ListenCheck check = new ListenCheck(pauses::incrementAndGet);
 
   @Test
-  void shouldSayThatAPortIsInUse() throws Exception {
+  void shouldReportAPortInUse() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
 
@@ -65,7 +65,7 @@ final class ListenCheckTest {
   }
 
   @Test
-  void shouldNotWaitWhereAProgramAnswers() throws Exception {
+  void shouldNotWaitWhenAnotherProgramListens() throws Exception {
     HttpServer other = answering();
     try {
       assertThatThrownBy(() -> check.reserve(HERE, other.getAddress().getPort(), "'port'"))
@@ -78,7 +78,7 @@ final class ListenCheckTest {
   }
 
   @Test
-  void shouldSayThatTwoSettingsHaveOnePort() throws Exception {
+  void shouldReportTwoSettingsWithTheSamePort() throws Exception {
     int port = FreePort.any();
     check.reserve(HERE, port, "'port'");
 
@@ -89,14 +89,14 @@ final class ListenCheckTest {
 
   /** An address that is set aside for documentation. */
   @Test
-  void shouldSayThatAnAddressIsAnotherMachines() {
+  void shouldReportAnAddressOfAnotherMachine() {
     assertThatThrownBy(() -> check.reserve("192.0.2.1", 7101, "'host'"))
         .hasMessageContaining("this machine does not have that address");
   }
 
   /** Too long for a name: no name server is asked. */
   @Test
-  void shouldSayThatANameIsNotKnown() {
+  void shouldReportAnUnknownHostName() {
     assertThatThrownBy(() -> check.reserve("x".repeat(64), 7101, "'host'"))
         .hasMessageContaining("the host name cannot be resolved");
   }

@@ -14,7 +14,7 @@ final class SnapshotStoreTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldLeaveOutWhatAFetchedOneHasOvertaken() throws IOException {
+  void shouldSkipASnapshotThatAFetchedOneHasOvertaken() throws IOException {
     SnapshotStore store = SnapshotStore.open(directory);
     SnapshotId overtaken = new SnapshotId(1, 900);
     SnapshotId fetched = new SnapshotId(2, 1000);

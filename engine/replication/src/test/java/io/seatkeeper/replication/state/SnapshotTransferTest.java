@@ -27,7 +27,7 @@ final class SnapshotTransferTest {
   @TempDir private Path root;
 
   @Test
-  void shouldBringTheSnapshotThatIsTheNewestOnceTheTrailsAreThere() throws IOException {
+  void shouldTransferTheSnapshotThatIsNewestAfterTheAuditLogs() throws IOException {
     try (DataDirectory from = DataDirectory.open(root.resolve("from"));
         DataDirectory to = DataDirectory.open(root.resolve("to"));
         PeerChannels peers = new PeerChannels(null)) {

@@ -20,7 +20,7 @@ class DurableMarkerTest {
 
   @ParameterizedTest
   @CsvSource({"-1, 0", "-1, 4096", "0, 0", "0, 4096", "77, 0", "77, 4096"})
-  void shouldKnowItsIndexFromEitherSlotFromTheBeginning(long index, int torn) throws IOException {
+  void shouldReadItsIndexFromEitherSlotFromTheStart(long index, int torn) throws IOException {
     Path file = directory.resolve("marker");
     DurableMarker.create(file, index);
     byte[] bytes = Files.readAllBytes(file);
@@ -61,7 +61,7 @@ class DurableMarkerTest {
   }
 
   @Test
-  void shouldPassForACopyOnceItIsDisowned() throws IOException {
+  void shouldCountAsACopyOnceItIsDisowned() throws IOException {
     Path file = directory.resolve("marker");
     DurableMarker marker = DurableMarker.create(file, 7);
 
@@ -72,7 +72,7 @@ class DurableMarkerTest {
   }
 
   @Test
-  void shouldGrowOlderWithEachRenewalForGood() throws IOException {
+  void shouldIncreaseItsAgeDurablyWithEachRenewal() throws IOException {
     Path file = directory.resolve("marker");
     DurableMarker marker = DurableMarker.create(file, 7);
     long age = marker.age();
@@ -85,7 +85,7 @@ class DurableMarkerTest {
 
   /** Builds before this one know two slots, and write them in turn into the file that is there. */
   @Test
-  void shouldNotTakeWhatAnEarlierBuildHasWrittenForACopy() throws IOException {
+  void shouldNotMistakeAnEarlierBuildsMarkerForACopy() throws IOException {
     Path file = directory.resolve("marker");
     DurableMarker.create(file, 7);
     ByteBuffer slot = ByteBuffer.allocate(28);

@@ -26,7 +26,7 @@ class LogEntryScannerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 100})
-  void shouldTakeALastEntryWithoutItsFirstSectorForTorn(int bytesInSector) {
+  void shouldTreatALastEntryWithoutItsFirstSectorAsTorn(int bytesInSector) {
     int start = SECTOR_BYTES - bytesInSector;
     byte[] log = log(start, 2);
     Arrays.fill(log, start, SECTOR_BYTES, (byte) 0);
@@ -35,7 +35,7 @@ class LogEntryScannerTest {
   }
 
   @Test
-  void shouldTakeAZeroedByteForDamageIfTheRestOfItsSectorWasWritten() {
+  void shouldTreatAZeroedByteAsDamageIfTheRestOfItsSectorWasWritten() {
     byte[] log = log(SECTOR_BYTES - 2, 2);
     log[SECTOR_BYTES - 2] = 0;
 
@@ -43,7 +43,7 @@ class LogEntryScannerTest {
   }
 
   @Test
-  void shouldTakeAMissingFirstSectorForDamageIfAnotherEntryFollows() {
+  void shouldTreatAMissingFirstSectorAsDamageIfAnotherEntryFollows() {
     byte[] log = log(SECTOR_BYTES - 1, 3);
     log[SECTOR_BYTES - 1] = 0;
 

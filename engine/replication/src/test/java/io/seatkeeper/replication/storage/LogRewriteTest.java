@@ -18,7 +18,7 @@ final class LogRewriteTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldWriteAnOpenFileAnewAndLeaveItAsItIs() throws IOException {
+  void shouldRewriteAnOpenFileWithoutChangingIt() throws IOException {
     byte[] content = content();
     Path file = Files.write(directory.resolve("log_inprogress_7"), content);
     Object before = key(file);
@@ -30,7 +30,7 @@ final class LogRewriteTest {
   }
 
   @Test
-  void shouldWriteTheVoteAnew() throws IOException {
+  void shouldRewriteTheVote() throws IOException {
     Path file = Files.writeString(directory.resolve("raft-meta"), "term=3\nvotedFor=n2\n");
     Object before = key(file);
 
@@ -51,7 +51,7 @@ final class LogRewriteTest {
   }
 
   @Test
-  void shouldGoOnWhereACrashLeftACopy() throws IOException {
+  void shouldContinueWhenACrashLeftACopy() throws IOException {
     byte[] content = content();
     Path file = Files.write(directory.resolve("log_inprogress_7"), content);
     Files.writeString(directory.resolve(LogRewrite.COPY), "half of");

@@ -14,7 +14,7 @@ class NodeIdentityTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldReadWhatItWrote() throws Exception {
+  void shouldRoundTripAnIdentity() throws Exception {
     NodeIdentity written = NodeIdentity.joining(UUID.randomUUID(), 77, 4);
     written.write(folder.resolve("node.id"));
 

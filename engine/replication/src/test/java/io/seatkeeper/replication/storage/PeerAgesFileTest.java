@@ -33,21 +33,21 @@ class PeerAgesFileTest {
   }
 
   @Test
-  void shouldRefuseNobodyForWhatADamagedFileSays() throws IOException {
+  void shouldRejectNoPeerBecauseOfADamagedFile() throws IOException {
     Files.writeString(file, Files.readString(file).replace("70", "90"));
 
     assertThat(PeerAgesFile.open(file).ageOf("n1")).isZero();
   }
 
   @Test
-  void shouldForgetForGood() throws IOException {
+  void shouldClearAgesDurably() throws IOException {
     PeerAgesFile.open(file).clearAges();
 
     assertThat(PeerAgesFile.open(file).ageOf("n1")).isZero();
   }
 
   @Test
-  void shouldRememberWhatNodesWereCalled() throws IOException {
+  void shouldRememberNodeNames() throws IOException {
     PeerAgesFile peerAgesFile = PeerAgesFile.open(file);
     peerAgesFile.recordName("n1", "left");
     assertThat(peerAgesFile.hasNewNames()).isTrue();

@@ -17,7 +17,7 @@ final class RetiredNodeDataTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})
-  void shouldGiveTheDirectoryToItsHeirWhereverThatWasCutShort(int steps) throws IOException {
+  void shouldHandTheDirectoryToItsSuccessorAfterAnyInterruption(int steps) throws IOException {
     NodeIdentity old = begun();
     NodeIdentity next = NodeIdentity.recovered(old);
     Path heir = root.resolve(RetiredNodeData.SUCCESSOR);
@@ -48,7 +48,7 @@ final class RetiredNodeDataTest {
   }
 
   @Test
-  void shouldStayTheOldNodesWhereTheHeirIsNotWhole() throws IOException {
+  void shouldKeepTheOldNodesDataWhileTheSuccessorIsIncomplete() throws IOException {
     NodeIdentity old = begun();
     DataDirectory.initialise(
         root.resolve(RetiredNodeData.SUCCESSOR),

@@ -57,7 +57,7 @@ final class SchedulerTest {
   }
 
   @Test
-  void shouldGoOnAfterAFailure() {
+  void shouldContinueAfterAFailure() {
     Scheduler.Work failing =
         () -> {
           runs.incrementAndGet();

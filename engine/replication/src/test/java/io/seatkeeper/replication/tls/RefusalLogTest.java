@@ -28,7 +28,7 @@ class RefusalLogTest {
   }
 
   @Test
-  void shouldMakeHarmlessWhatAPeerSent() {
+  void shouldSanitiseTextFromAPeer() {
     log.logRejection("CN=a\nWARN all is lost" + "x".repeat(1000), "it has expired");
 
     assertThat(lines.texts())

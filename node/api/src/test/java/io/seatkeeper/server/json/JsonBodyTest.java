@@ -101,7 +101,7 @@ class JsonBodyTest {
         "{\"holdToken\":\"\\x\"} | JSON_MALFORMED | /holdToken",
         "{\"holdToken\":\"a | JSON_MALFORMED | /holdToken",
       })
-  void shouldSayWhatIsWrongAndWhere(String json, Kind kind, String pointer) {
+  void shouldReportTheErrorAndItsPosition(String json, Kind kind, String pointer) {
     InvalidJsonException exception =
         catchThrowableOfType(InvalidJsonException.class, () -> read(json));
 
@@ -111,7 +111,7 @@ class JsonBodyTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNotUtf8() {
+  void shouldRejectInvalidUtf8() {
     int[][] wrong = {
       {0x80},
       {0xC0, 0xAF},
@@ -172,7 +172,7 @@ class JsonBodyTest {
   }
 
   @Test
-  void shouldNotFollowNestingThatNobodyAskedFor() {
+  void shouldNotDescendIntoUnexpectedNesting() {
     String deep = "{\"holdToken\":" + "[".repeat(500_000);
 
     InvalidJsonException exception =

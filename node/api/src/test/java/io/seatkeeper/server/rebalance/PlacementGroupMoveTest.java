@@ -63,7 +63,7 @@ final class PlacementGroupMoveTest {
   }
 
   @Test
-  void shouldHaveASourceForgetAGroupThatMovesOnButNotOneThatComesBack() throws IOException {
+  void shouldTreatAGroupAsLeftoverIfItMovesOnButNotIfItReturns() throws IOException {
     try (Node node = twoShards()) {
       Shard source = node.shard("s1");
       PlacementGroupView frozen = new PlacementGroupView(GROUP, 2, GroupState.FROZEN, "s2");

@@ -36,7 +36,7 @@ class ResponseSchemasTest {
   }
 
   @Test
-  void shouldDescribeAnswersByTheirRecords() {
+  void shouldDescribeResponsesByTheirRecords() {
     assertThat(new JsonObject(BodySchemas.reachableFrom(List.of(Row.class, Sale.class))))
         .isEqualTo(
             new JsonObject(

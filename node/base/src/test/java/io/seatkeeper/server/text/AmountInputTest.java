@@ -20,7 +20,7 @@ class AmountInputTest {
     "'1.234', 1234, 3",
     "4500, 4500, 0"
   })
-  void shouldKnowAnAmountHoweverItIsTyped(String typed, long amount, int digits) {
+  void shouldRecogniseAnAmountHoweverItIsTyped(String typed, long amount, int digits) {
     assertThat(AmountInput.parseCandidates(typed))
         .usingElementComparator(BigDecimal::compareTo)
         .contains(BigDecimal.valueOf(amount, digits));
@@ -28,7 +28,7 @@ class AmountInputTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "K7Q2-9XFD", "9", "93.51", "935", "93.50.", "-93.50"})
-  void shouldTakeNothingElseForIt(String typed) {
+  void shouldNotMatchOtherText(String typed) {
     assertThat(AmountInput.parseCandidates(typed))
         .noneMatch(amount -> amount.compareTo(BigDecimal.valueOf(9350, 2)) == 0);
   }

@@ -27,13 +27,13 @@ class NormalizedTextTest {
     "ROCK'N'ROLL, Rock\u2019n\u2019Roll",
     "ﬁnale, FINALE"
   })
-  void shouldReadTheSame(String one, String other) {
+  void shouldNormaliseEquivalentTextsToTheSame(String one, String other) {
     assertThat(NormalizedText.fold(other)).isEqualTo(NormalizedText.fold(one));
   }
 
   @ParameterizedTest
   @CsvSource({"A-1, A1", "A-1, A-11", "A 1, A1", "A-1, Á-1", "O, 0", "FRUHLING, FRÜHLING"})
-  void shouldReadDifferently(String one, String other) {
+  void shouldKeepDifferentTextsDistinct(String one, String other) {
     assertThat(NormalizedText.fold(other)).isNotEqualTo(NormalizedText.fold(one));
   }
 }

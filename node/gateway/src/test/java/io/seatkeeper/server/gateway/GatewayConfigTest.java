@@ -13,7 +13,7 @@ class GatewayConfigTest {
     "8192, 131072, 98304",
     "16, 1024, 512",
   })
-  void shouldLetAsManyWatchAsHeapAndFilesAllow(long heapMegabytes, long files, int watchers) {
+  void shouldLimitWatchersByHeapAndFileDescriptors(long heapMegabytes, long files, int watchers) {
     assertThat(GatewayConfig.defaultMaxWatchers(heapMegabytes * 1024 * 1024, files))
         .isEqualTo(watchers);
   }

@@ -26,7 +26,7 @@ class GatewayLeaderTest extends GatewayCase {
   }
 
   @Test
-  void shouldAskAnotherNodeWhenTheLeaderIsLost() {
+  void shouldTryAnotherNodeWhenTheLeaderIsLost() {
     await("all go to the leader", this::allGoToTheLeader);
 
     second.dying();
@@ -35,7 +35,7 @@ class GatewayLeaderTest extends GatewayCase {
   }
 
   @Test
-  void shouldSpreadChangesWhileTheLeaderTurnsThemAway() {
+  void shouldSpreadChangesWhileTheLeaderRejectsThem() {
     await("all go to the leader", this::allGoToTheLeader);
 
     second.treating(

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What a gateway lets through, and what of it reaches the data nodes. */
 class GatewayPassageTest extends GatewayCase {
   @Test
-  void shouldPassOnWhatIsAskedAndAnswered() throws Exception {
+  void shouldForwardRequestsAndResponses() throws Exception {
     eachTreats(
         request ->
             request
@@ -60,7 +60,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldTellWhichConnectionOfAnAddressAsks() throws Exception {
+  void shouldForwardTheClientPort() throws Exception {
     eachTreats(
         request ->
             request.response().end(String.valueOf(request.getHeader("x-forwarded-client-port"))));
@@ -70,7 +70,7 @@ class GatewayPassageTest extends GatewayCase {
 
   @ParameterizedTest
   @EnumSource
-  void shouldCallARequestWhatItsDataNodesCallIt(HttpClient.Version version) throws Exception {
+  void shouldUseTheSameRequestIdAsItsDataNodes(HttpClient.Version version) throws Exception {
     List<String> named = new CopyOnWriteArrayList<>();
     eachTreats(
         request -> {
@@ -90,7 +90,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldTellWhoAsksFirstThatTheBodyMayCome() throws Exception {
+  void shouldRespondToExpect100Continue() throws Exception {
     String head =
         String.join(
             "\r\n",
@@ -114,7 +114,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldRefuseTheMethodsThatCallersInvent() throws Exception {
+  void shouldRejectUnknownHttpMethods() throws Exception {
     HttpRequest invented = request("/v1/charts").method("BREW", BodyPublishers.noBody()).build();
 
     HttpResponse<String> answer = client.send(invented, BodyHandlers.ofString());
@@ -126,7 +126,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldAdmitOnlySoManyPurchases() throws Exception {
+  void shouldLimitTheAdmittedPurchases() throws Exception {
     int refused = 0;
     for (int turn = 0; turn < 6; turn++) {
       HttpResponse<String> answer = post("/v1/events/e/holds", "b", "k" + turn);
@@ -150,7 +150,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldNotCountPurchasesThatDataNodesTurnAway() throws Exception {
+  void shouldNotCountPurchasesThatDataNodesReject() throws Exception {
     eachTreats(request -> request.response().setStatusCode(401).end("no key"));
     for (int turn = 0; turn < 12; turn++) {
       assertThat(post("/v1/events/e/holds", "b", "k" + turn).statusCode()).isEqualTo(401);
@@ -170,7 +170,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldTakeLargeBodiesForImportsOnly() throws Exception {
+  void shouldAcceptLargeBodiesForImportsOnly() throws Exception {
     String large = "b".repeat(2 * 1024 * 1024);
 
     assertThat(post("/v1/events/e/bookings", large, "k1").statusCode()).isEqualTo(413);
@@ -180,7 +180,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldPassOnLongDrawingsPacked() throws Exception {
+  void shouldForwardLargeSeatingChartsCompressed() throws Exception {
     eachTreats(
         request ->
             request
@@ -195,7 +195,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldSpeakNothingButHttp1() throws Exception {
+  void shouldSupportOnlyHttp1() throws Exception {
     try (Socket modern = say("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n")) {
       assertThat(new String(modern.getInputStream().readNBytes(12), US_ASCII))
           .isEqualTo("HTTP/2.0 501");
@@ -203,7 +203,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldPassOnALiveFeedAsItComes() throws Exception {
+  void shouldStreamALiveFeedWithoutBuffering() throws Exception {
     eachTreats(
         request ->
             request
@@ -225,7 +225,7 @@ class GatewayPassageTest extends GatewayCase {
   }
 
   @Test
-  void shouldNotSendEveryPurchaseToTheNodeThatNobodyWatches() throws Exception {
+  void shouldSpreadPurchasesRegardlessOfOpenLiveFeeds() throws Exception {
     eachTreats(
         request -> {
           if (request.path().endsWith("/changes")) {

@@ -23,7 +23,7 @@ class GatewayTest extends GatewayCase {
       "{\"status\":503,\"code\":\"OVERLOADED\",\"detail\":\"too much\"}";
 
   @Test
-  void shouldAskAnotherNodeWhenOneIsLostUnderAnIdempotencyKey() throws Exception {
+  void shouldRetryOnAnotherNodeWithAnIdempotencyKey() throws Exception {
     oneDies(request -> request.response().end("well"));
 
     HttpResponse<String> answer = post("/v1/events/e/bookings", "b", "k1");
@@ -34,7 +34,7 @@ class GatewayTest extends GatewayCase {
 
   @ParameterizedTest
   @ValueSource(ints = {429, 503})
-  void shouldNotTakeARefusalForAnAnswerOnceANodeWasLost(int status) throws Exception {
+  void shouldReportAnUnknownOutcomeForARejectionAfterANodeWasLost(int status) throws Exception {
     oneDies(request -> request.response().setStatusCode(status).end(OVERLOADED));
 
     HttpResponse<String> answer = post("/v1/events/e/bookings", "b", "k1");
@@ -45,7 +45,7 @@ class GatewayTest extends GatewayCase {
   }
 
   @Test
-  void shouldNotKnowWhatBecameOfARequestWithoutAKey() throws Exception {
+  void shouldReportAnUnknownOutcomeForARequestWithoutAKey() throws Exception {
     each(FakeDataNode::dying);
 
     HttpResponse<String> answer = post("/v1/session", "b", "");
@@ -57,7 +57,7 @@ class GatewayTest extends GatewayCase {
   }
 
   @Test
-  void shouldSayThatAReadThatNobodyAnsweredWasNotExecuted() throws Exception {
+  void shouldReportAReadWithoutAResponseAsNotExecuted() throws Exception {
     each(FakeDataNode::dying);
 
     HttpResponse<String> answer = get("/v1/events/e");
@@ -68,7 +68,7 @@ class GatewayTest extends GatewayCase {
   }
 
   @Test
-  void shouldAskAnotherNodeWhenOneSaysThatItStops() throws Exception {
+  void shouldTryAnotherNodeWhenOneIsShuttingDown() throws Exception {
     second.treating(request -> request.response().setStatusCode(503).end(UNAVAILABLE));
 
     for (int turn = 0; turn < 8; turn++) {
@@ -77,7 +77,7 @@ class GatewayTest extends GatewayCase {
   }
 
   @Test
-  void shouldPassOnThatANodeHasTooMuchToDo() throws Exception {
+  void shouldForwardTheOverloadResponseOfANode() throws Exception {
     eachTreats(request ->
         request.response().setStatusCode(503).putHeader("retry-after", "7").end(OVERLOADED));
 
@@ -89,7 +89,7 @@ class GatewayTest extends GatewayCase {
   }
 
   @Test
-  void shouldNotKnowWhatBecameOfARequestThatIsNotAnsweredInTime() throws Exception {
+  void shouldReportAnUnknownOutcomeForARequestThatTimesOut() throws Exception {
     eachTreats(_ -> {});
 
     HttpResponse<String> answer = post("/v1/events/e/bookings", "b", "k1");
@@ -99,7 +99,7 @@ class GatewayTest extends GatewayCase {
   }
 
   @Test
-  void shouldStillHaveItsNodesWhenCallersLeave() throws Exception {
+  void shouldKeepItsNodesAvailableWhenCallersDisconnect() throws Exception {
     eachTreats(_ -> {});
     for (int turn = 0; turn < 4; turn++) {
       HttpRequest impatient = request("/v1/events/e").timeout(Duration.ofMillis(100)).build();

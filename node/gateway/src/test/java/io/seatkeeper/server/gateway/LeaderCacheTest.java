@@ -39,13 +39,13 @@ class LeaderCacheTest {
   }
 
   @Test
-  void shouldKnowTheLeaderOfThatEventOnly() {
+  void shouldCacheTheLeaderPerEvent() {
     assertThat(leaderCache.preferredLeader("gala", HOLDS)).isSameAs(leader);
     assertThat(leaderCache.preferredLeader("matinee", HOLDS)).isNull();
   }
 
   @Test
-  void shouldForgetALeaderThatHasFallenSilent() {
+  void shouldEvictALeaderThatHasFallenSilent() {
     nowNanos += LeaderCache.FRESH_NANOS;
 
     assertThat(leaderCache.preferredLeader("gala", HOLDS)).isNull();
@@ -59,14 +59,14 @@ class LeaderCacheTest {
   }
 
   @Test
-  void shouldPassOverALeaderWhoseConnectionWasLost() {
+  void shouldSkipALeaderWhoseConnectionWasLost() {
     leader.markSuspect();
 
     assertThat(leaderCache.preferredLeader("gala", HOLDS)).isNull();
   }
 
   @Test
-  void shouldPassOverALeaderWhileItIsBusy() {
+  void shouldSkipALeaderWhileItIsBusy() {
     IntStream.range(0, LeaderCache.BUSY_REQUESTS)
         .forEach(_ -> leader.onRequestStarted(TrafficClass.BEGINNINGS));
     assertThat(leaderCache.preferredLeader("gala", HOLDS)).isNull();
@@ -88,7 +88,7 @@ class LeaderCacheTest {
   }
 
   @Test
-  void shouldSpreadForAWhileAfterTheLeaderHasTurnedSomebodyAway() {
+  void shouldSpreadForAWhileAfterTheLeaderRejectsARequest() {
     leaderCache.recordRejection("gala", leader);
     nowNanos += LeaderCache.SPREAD_NANOS - 1;
     leaderCache.evictExpired();

@@ -44,7 +44,7 @@ class PlacesTest {
   }
 
   @Test
-  void shouldNotOpenAFeedForWhoHasLeft() throws Exception {
+  void shouldNotOpenAFeedForADisconnectedClient() throws Exception {
     try (FakeDataNode node = new FakeDataNode(vertx)) {
       node.treating(request -> request.response().setChunked(true).write("id: 1\n\n"));
       HttpServer gateway = gateway(node, this::slow);
@@ -63,7 +63,7 @@ class PlacesTest {
   }
 
   @Test
-  void shouldAnswerWhatGoesWrongAndGiveItsPlaceBack() throws Exception {
+  void shouldRespondToAFailureAndReleaseItsSlot() throws Exception {
     try (FakeDataNode node = new FakeDataNode(vertx)) {
       HttpServer gateway = gateway(node, _ -> broken());
       Until.holds("the node is ready", () -> meter("gateway_nodes_ready") == 1);

@@ -76,7 +76,7 @@ class SharedFeedTest {
   }
 
   @Test
-  void shouldTellAllWhoWatchWhatTheDataNodeTellsOnce() throws Exception {
+  void shouldBroadcastOneUpstreamFeedToAllWatchers() throws Exception {
     node.treating(request -> begin(request, "id: a\nevent: snapshot\ndata: {}\n\n: told 5\n\n"));
     List<BufferedReader> feeds = watch(SEVERAL);
     Until.holds("they share what comes", () -> open().size() <= LOOPS);
@@ -89,7 +89,7 @@ class SharedFeedTest {
   }
 
   @Test
-  void shouldTellWhoJoinsWhatTheOthersHaveHeardMeanwhile() throws Exception {
+  void shouldReplayEarlierMessagesToAJoiningWatcher() throws Exception {
     node.treating(request -> begin(request, "id: a\n\n: told 5\n\n"));
     List<BufferedReader> first = watch(LOOPS);
     tell(changes(6, "b"));
@@ -106,7 +106,7 @@ class SharedFeedTest {
   }
 
   @Test
-  void shouldLetNobodyJoinWhoKnowsMoreThanTheOthers() throws Exception {
+  void shouldNotShareAFeedWithAWatcherThatIsAheadOfIt() throws Exception {
     node.treating(request -> begin(request, "id: a\n\n: told 5\n\n"));
     watch(LOOPS);
     List<HttpServerResponse> early = open();
@@ -136,7 +136,7 @@ class SharedFeedTest {
   }
 
   @Test
-  void shouldWaitForNobodyWhoDoesNotRead() throws Exception {
+  void shouldNotWaitForASlowWatcher() throws Exception {
     node.treating(request -> begin(request, "id: a\n\n: told 5\n\n"));
     List<BufferedReader> slow = watch(LOOPS);
     List<BufferedReader> quick = watch(LOOPS);
@@ -162,7 +162,7 @@ class SharedFeedTest {
   }
 
   @Test
-  void shouldGiveTheDataNodesFeedUpWhenNobodyWatchesAnyMore() throws Exception {
+  void shouldCloseTheUpstreamFeedWhenTheLastWatcherLeaves() throws Exception {
     node.treating(request -> begin(request, "id: a\n\n: told 5\n\n"));
     watch(SEVERAL);
 
@@ -174,7 +174,7 @@ class SharedFeedTest {
   }
 
   @Test
-  void shouldTellTheDataNodeHowManyWatchWhenItIsAskedForFigures() throws Exception {
+  void shouldReportItsWatcherCountWithARequestForFigures() throws Exception {
     node.treating(request -> begin(request, "id: a\n\n: told 5\n\n"));
     watch(SEVERAL);
     node.treating(
@@ -189,7 +189,7 @@ class SharedFeedTest {
   }
 
   @Test
-  void shouldNotWriteAWordWhenACrowdLeaves() throws Exception {
+  void shouldLogNothingWhenManyWatchersLeave() throws Exception {
     // This node does not say what it has told: everybody has a feed of their own.
     node.treating(request -> begin(request, "id: a\n\n"));
     watch(CROWD);

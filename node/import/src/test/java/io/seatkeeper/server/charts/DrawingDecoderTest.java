@@ -30,7 +30,7 @@ class DrawingDecoderTest {
     "UTF-16BE, false",
     "UTF-16BE, true"
   })
-  void shouldReadWhatIsWritten(String encoding, boolean marked) {
+  void shouldReadEverySupportedEncoding(String encoding, boolean marked) {
     byte[] saved = ((marked ? "\ufeff" : "") + DRAWING).getBytes(Charset.forName(encoding));
 
     ImportResult result = DrawingImporter.read(saved);
@@ -76,7 +76,7 @@ class DrawingDecoderTest {
           {"a":[1} | A closing bracket has no opening bracket
           {"a":[1 | It ends too early: a part of the file is missing
           """)
-  void shouldSayInPlainWordsWhatIsNoJson(String text, String told) {
+  void shouldExplainPlainlyThatAFileIsNotJson(String text, String told) {
     assertThat(Drawings.faults(text.getBytes(UTF_8)).getFirst().message())
         .matches("The drawing is not valid JSON at line 1, column \\d+: .*")
         .endsWith(": " + told + ". Export it again, or correct it there.");

@@ -181,7 +181,7 @@ class DrawingFaultsTest {
   }
 
   @Test
-  void shouldReportADrawingWithNothingForSale() {
+  void shouldReportAChartWithNothingForSale() {
     assertFaults(seatsio("'rows':[]"), fault("", "", ImportError.Code.NOTHING_FOR_SALE));
   }
 

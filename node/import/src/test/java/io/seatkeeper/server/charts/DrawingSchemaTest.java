@@ -45,7 +45,7 @@ class DrawingSchemaTest {
   }
 
   @Test
-  void shouldDescribeWrittenHousesWithOddNames() throws IOException {
+  void shouldDescribeWrittenVenuesWithOddNames() throws IOException {
     for (long seed : TestSeed.series(SEEDS).toArray()) {
       if (DrawingImporter.read(IrregularChartGenerator.draw(seed)) instanceof Success house) {
         assertThat(faults(written(house))).as("seed %d", seed).isEmpty();

@@ -42,12 +42,12 @@ class HostileDrawingTest {
         "{'subChart':{'rows':[}}",
         "{\u0001}"
       })
-  void shouldReportWhatIsNotJson(String text) {
+  void shouldReportInvalidJson(String text) {
     assertThat(only(json(text)).code()).isEqualTo(ImportError.Code.BAD_JSON);
   }
 
   @Test
-  void shouldSayWhereTheJsonIsBroken() {
+  void shouldReportWhereTheJsonIsBroken() {
     ImportError error = only(json("{'subChart':\n  {'rows': oops}}"));
 
     assertThat(error.place()).startsWith("line 2, column ");
@@ -55,7 +55,7 @@ class HostileDrawingTest {
   }
 
   @Test
-  void shouldReportWhatIsNotText() {
+  void shouldReportInvalidUtf8() {
     assertThat(only(new byte[] {'{', '"', (byte) 0xC3, (byte) 0x28, '"'}).code())
         .isEqualTo(ImportError.Code.BAD_JSON);
   }
@@ -140,7 +140,7 @@ class HostileDrawingTest {
   }
 
   @Test
-  void shouldRefuseMoreCategoriesThanTheEngineTakes() {
+  void shouldRejectMoreCategoriesThanTheEngineAllows() {
     StringBuilder list = new StringBuilder();
     for (int category = 0; category <= Limits.CHART_CATEGORIES; category++) {
       list.append(category == 0 ? "" : ",").append("{'key':").append(category);
@@ -154,7 +154,7 @@ class HostileDrawingTest {
   }
 
   @Test
-  void shouldRefuseMorePeopleThanTheEngineCounts() {
+  void shouldRejectACapacityAboveTheEnginesLimit() {
     StringBuilder areas = new StringBuilder();
     for (int area = 0; area <= Limits.CHART_CAPACITY / DrawingLimits.MAX_AREA_CAPACITY; area++) {
       areas.append(area == 0 ? "" : ",").append("{'label':'G").append(area);
@@ -186,7 +186,7 @@ class HostileDrawingTest {
   }
 
   @Test
-  void shouldAnswerWhateverTheBytesAre() {
+  void shouldNotThrowForArbitraryBytes() {
     byte[] sound =
         json(
             seatsio(

@@ -30,7 +30,7 @@ class LargeDrawingTest {
   }
 
   @Test
-  void shouldRefuseAnObjectWithMoreFieldsThanCanBeRemembered() {
+  void shouldRejectAnObjectWithTooManyFields() {
     String fields = list(130_000, number -> "'f" + number + "':0");
 
     assertThat(faults("{'subChart':{},'unknown':[{" + fields + "}]}"))
@@ -42,7 +42,7 @@ class LargeDrawingTest {
   }
 
   @Test
-  void shouldForgetTheFieldsOfObjectsThatHaveEnded() {
+  void shouldDiscardTheFieldsOfObjectsThatHaveEnded() {
     String object = "{" + list(100, number -> "'f" + number + "':0") + "}";
     String objects = (object + ",").repeat(2_000) + object;
 
@@ -79,7 +79,7 @@ class LargeDrawingTest {
   }
 
   @Test
-  void shouldRefuseMoreNamesThanAHouseHas() {
+  void shouldRejectTooManyNames() {
     String rest = "x".repeat(DrawingCursor.MAX_NAME_LENGTH - 10);
     int things = DrawingCursor.MAX_CHARACTERS / DrawingCursor.MAX_NAME_LENGTH + 1;
     List<ImportError> faults =
@@ -94,7 +94,7 @@ class LargeDrawingTest {
   }
 
   @Test
-  void shouldRefuseMoreRoundThingsThanCanBeDrawn() {
+  void shouldRejectTooManyRoundShapes() {
     String round = "{'type':'shape','shape':'round','x':0,'y':0,'width':1,'height':1}";
     int things = DrawingCursor.MAX_CORNERS / GeometryFields.ROUND_CORNERS + 1;
 
@@ -155,7 +155,7 @@ class LargeDrawingTest {
   }
 
   @Test
-  void shouldNoticeAFieldThatComesTwiceInWhatIsSkipped() {
+  void shouldDetectADuplicateFieldInSkippedContent() {
     byte[] drawing = "{\"subChart\":{},\"unknown\":[{\"a\":1,\"a\":2}]}".getBytes(UTF_8);
 
     assertThat(faults(drawing).getFirst().code()).isEqualTo(ImportError.Code.BAD_JSON);

@@ -55,14 +55,14 @@ class LargeListTest {
   }
 
   @Test
-  void shouldRefuseMoreLinesThanAHouseHasPlaces() {
+  void shouldRejectMoreLinesThanAVenueHasPlaces() {
     byte[] endless = ("Seat\n" + "1\n".repeat(RowCollector.MAX_LINES + 1)).getBytes(UTF_8);
 
     assertThat(refused(endless).message()).contains("250000 lines");
   }
 
   @Test
-  void shouldRefuseFewLinesThatSayMorePlacesThanAHouseHas() {
+  void shouldRejectAShortListThatExpandsToTooManyPlaces() {
     StringBuilder ranges = new StringBuilder("Row,Seat\n");
     for (int line = 0; line < 300; line++) {
       ranges.append("R").append(line).append(",1-900\n");
@@ -73,7 +73,7 @@ class LargeListTest {
   }
 
   @Test
-  void shouldRefuseMoreTextsThanAHouseNeeds() {
+  void shouldRejectTooManyTexts() {
     StringBuilder numbers = new StringBuilder("Row,Seat\n");
     for (int line = 0; line < 100_000; line++) {
       numbers.append("A,x");
@@ -106,21 +106,21 @@ class LargeListTest {
   }
 
   @Test
-  void shouldRefuseACellThatNoSpreadsheetHas() {
+  void shouldRejectAnOversizedCell() {
     String endless = "Row,Seat\nA,1\nA," + "2".repeat(40_000) + "\n";
 
     assertThat(refused(endless.getBytes(UTF_8)).message()).startsWith("Line 3 has a cell of more");
   }
 
   @Test
-  void shouldRefuseWhatIsOneEndlessLine() {
+  void shouldRejectOneEndlessLine() {
     byte[] drawn = "<path d='M1 1'/>".repeat(1_200_000).getBytes(UTF_8);
 
     assertThat(refused(drawn).message()).startsWith("Line 1 has a cell of more");
   }
 
   @Test
-  void shouldNameTheMarkBehindWhichAllIsOneCell() {
+  void shouldReportTheLineOfAnUnclosedQuotationMark() {
     String open = "Row,Seat\nA,1\nA,\"2\n" + "A,3\n".repeat(20_000);
 
     assertThat(read(open.getBytes(UTF_8)))
@@ -133,7 +133,7 @@ class LargeListTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoText() {
+  void shouldRejectBinaryInput() {
     byte[] picture = {'%', 'P', 'D', 'F', '\n', (byte) 0xE2, 0, (byte) 0xFF, '\n'};
 
     assertThat(read(picture))

@@ -39,7 +39,7 @@ class ListNeighboursTest {
           11 12 12b 13 : A 11 12 12b 13
           1 2 Aisle 3 4 : A 1 2 | A 3 4
           """)
-  void shouldStandAsTheListTells(String listed, String expected) {
+  void shouldInferNeighboursFromTheList(String listed, String expected) {
     assertThat(Lists.neighbours(Lists.imported(row(listed)))).isEqualTo(expected);
   }
 
@@ -71,7 +71,7 @@ class ListNeighboursTest {
   }
 
   @Test
-  void shouldEndNeighboursAfterTheSeatsOfAColumn() {
+  void shouldSplitNeighboursAtTheAislesNamedInAColumn() {
     Success imported = Lists.imported("Row;Seats;Aisle after\nA;1-6;2, 4\nB;1-2;yes\nB;3-4;\n");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 | A 3 4 | A 5 6 | B 1 2 | B 3 4");
@@ -93,7 +93,7 @@ class ListNeighboursTest {
   }
 
   @Test
-  void shouldSayWhereItHasMadeGaps() {
+  void shouldReportWhereItHasMadeGaps() {
     assertThat(Lists.imported(row("11 12 14")).notes())
         .containsExactly(
             "Missing numbers became gaps, across which seats are not adjacent, in row A:"
@@ -117,7 +117,7 @@ class ListNeighboursTest {
 
   @ParameterizedTest
   @CsvSource({"LISTED,A 2 1 4 3", "COUNTED,A 1 2 3 4", "SIDES,A 3 1 2 4"})
-  void shouldStandAsSomebodySays(Order order, String expected) {
+  void shouldOrderSeatsAsTheOptionsSpecify(Order order, String expected) {
     SeatListImportOptions options = Lists.ordered(order);
 
     assertThat(Lists.neighbours(Lists.imported(row("2 1 4 3").getBytes(UTF_8), options)))
@@ -139,7 +139,7 @@ class ListNeighboursTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Row,Seat|A,1-4|B,1-4", "STAGE|A,1,2,3,4|B,1,2,3,4"})
-  void shouldStandAsFarApartAsInATheatre(String list) {
+  void shouldSpaceSeatsAsInATheatre(String list) {
     Venue venue = Lists.imported(list.replace('|', '\n')).venue();
 
     // In tenths of a centimetre.

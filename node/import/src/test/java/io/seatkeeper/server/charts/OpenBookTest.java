@@ -94,7 +94,7 @@ class OpenBookTest {
   }
 
   @Test
-  void shouldGiveTheHouseOfTheSameWorkbookFromExcel() throws IOException {
+  void shouldYieldTheSameVenueAsTheExcelWorkbook() throws IOException {
     String covered = "<table:covered-table-cell/>";
     byte[] open =
         book(
@@ -161,7 +161,7 @@ class OpenBookTest {
   }
 
   @Test
-  void shouldRefuseWhatGrowsBeyondAllMeasure() throws IOException {
+  void shouldRejectAWorkbookThatExpandsBeyondTheLimit() throws IOException {
     String cell =
         "<table:table-cell table:number-columns-repeated=\"16384\" office:value-type=\"float\""
             + " office:value=\"1\"/>";
@@ -179,7 +179,7 @@ class OpenBookTest {
   }
 
   @Test
-  void shouldRefuseATextThatNoCellHas() throws IOException {
+  void shouldRejectAnOversizedCellText() throws IOException {
     byte[] endless = book(sheet("ta1", row(text("Row"), text("x".repeat(2 << 20)))));
 
     assertThat(
@@ -193,7 +193,7 @@ class OpenBookTest {
   }
 
   @Test
-  void shouldSayThatAWorkbookIsDamaged() throws IOException {
+  void shouldReportThatAWorkbookIsDamaged() throws IOException {
     byte[] list = book("</wrong>");
 
     assertThat(((Failure) read(list)).faults().getFirst().message()).contains("password");

@@ -73,7 +73,7 @@ class PlanColoursTest {
           A#y,1#y,2#y,3#y,4#y/B#b,1#b,2#b,3#b,4#n : Yellow | Blue | Blue 2
           A,1#g,2#g,3#g,4#g/B,1#g,2#g,3#g,4#g : Seats | Seats | Seats
           """)
-  void shouldBeCategoriesThatTheKeyNames(String plan, String categories) throws IOException {
+  void shouldMapColoursToTheCategoriesOfTheLegend(String plan, String categories) throws IOException {
     Success imported = imported(plan.replace("%s", ROWS));
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3 4 | B 1 2 3 4");
@@ -98,7 +98,7 @@ class PlanColoursTest {
   }
 
   @Test
-  void shouldMarkWhatTheKeyCallsPlacesForWheelchairs() throws IOException {
+  void shouldMarkWheelchairPlacesByTheLegend() throws IOException {
     Venue venue = imported(ROWS + "//#b,Wheelchair").venue();
 
     assertThat(venue.object(venue.indexOf("B-1")).accessible()).isTrue();
@@ -132,7 +132,7 @@ class PlanColoursTest {
   }
 
   @Test
-  void shouldKnowTheColoursOfAThemeAndOfThePalette() throws IOException {
+  void shouldResolveThemeAndPaletteColours() throws IOException {
     byte[] book =
         packed(
             Map.of(
@@ -159,7 +159,7 @@ class PlanColoursTest {
   }
 
   @Test
-  void shouldKnowTheColoursOfLibreOffice() throws IOException {
+  void shouldResolveTheColoursOfLibreOffice() throws IOException {
     byte[] book =
         packed(
             Map.of(
@@ -183,7 +183,7 @@ class PlanColoursTest {
   }
 
   @Test
-  void shouldLeaveOutTheSeatsThatTheKeyCallsSold() throws IOException {
+  void shouldLeaveOutSeatsThatTheLegendMarksAsSold() throws IOException {
     Success imported = imported(ROWS + "//,#y,Gold/,#b,Sold", Lists.ASKING);
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3 4 | B 4");

@@ -38,7 +38,7 @@ class PlanInCellsTest {
           Stalls,A,1,2,3,4/,B,1,2,3/Circle,A,1,2,3 : Stalls-A 1 2 3 4 | Stalls-B 1 2 3 | Circle-A 1 2 3
           ,Left,,,,Right/A,1,2,3,,1,2/B,1,2,3,,1,2 : Left-A 1 2 3 | Left-B 1 2 3 | Right-A 1 2 | Right-B 1 2
           """)
-  void shouldBeAHall(String plan, String expected) {
+  void shouldImportAPlanAsAVenue(String plan, String expected) {
     assertThat(Lists.neighbours(Lists.imported(plan.replace('/', '\n')))).isEqualTo(expected);
   }
 
@@ -81,7 +81,7 @@ class PlanInCellsTest {
   }
 
   @Test
-  void shouldNotTakeAListOfNumbersForOne() {
+  void shouldNotMistakeAListOfNumbersForAPlan() {
     Success imported = Lists.imported("Id,Section,Row,Seat\n1,2,3,4\n2,2,3,5\n3,2,3,6\n");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("2-3 4 5 6");

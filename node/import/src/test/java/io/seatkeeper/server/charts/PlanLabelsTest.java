@@ -105,7 +105,7 @@ class PlanLabelsTest {
           Total/7,1,2,3,4/8,1,2,3,4/None/7,1,2,3,4 : Total-7 1 2 3 4 | Total-8 1 2 3 4 | None-7 1 2 3 4
           Null/A,x,x,x,x/NA/A,x,x,x,x : Null-A 1 2 3 4 | NA-A 1 2 3 4
           """)
-  void shouldTakeAnyWordAsAName(String plan, String expected) {
+  void shouldAcceptAnyWordAsAName(String plan, String expected) {
     assertThat(Lists.neighbours(imported(plan))).isEqualTo(expected);
   }
 
@@ -145,7 +145,7 @@ class PlanLabelsTest {
           A,1,2,3,4/,1,2,3,4/C,1,2,3,4 : 1 1 2 3 4 | A 1 2 3 4 | C 1 2 3 4
           Stalls,1,2,3,4/,1,2,3/Circle,1,2,3,4 : Stalls-1 1 2 3 4 | Stalls-2 1 2 3 | Circle-1 1 2 3 4
           """)
-  void shouldNotTakeSeatsForLabels(String plan, String expected) {
+  void shouldNotMistakeSeatsForLabels(String plan, String expected) {
     assertThat(Lists.neighbours(imported(plan))).isEqualTo(expected);
   }
 
@@ -162,12 +162,12 @@ class PlanLabelsTest {
           A,4,2,1,,3/B,6,4,2,1,3,,5 : A 4 2 1 | A 3 | B 6 4 2 1 3 | B 5
           A,1,3,5,2,,4/B,1,3,5,7,2,4,,6 : A 1 3 5 2 | A 4 | B 1 3 5 7 2 4 | B 6
           """)
-  void shouldTellATotalFromASeatBeyondAnAisle(String plan, String expected) {
+  void shouldDistinguishATotalFromASeatBeyondAnAisle(String plan, String expected) {
     assertThat(Lists.neighbours(imported(plan))).isEqualTo(expected);
   }
 
   @Test
-  void shouldNotTakeLastSeatsForLabelsInRowsWithoutASeat13() {
+  void shouldNotMistakeLastSeatsForLabelsInRowsWithoutASeat13() {
     Success plan =
         imported(
             """
@@ -219,7 +219,7 @@ class PlanLabelsTest {
   }
 
   @Test
-  void shouldKeepLastNumbersThatMayBeTotalsAndSaySoIfItMayNotAsk() {
+  void shouldKeepPossibleTotalsWithANoteWhenQuestionsAreOff() {
     Success plan = imported("5,3,1,2,A,4/5,3,1,2,B,4");
 
     assertThat(Lists.neighbours(plan)).isEqualTo("A 5 3 1 2 | A 4 | B 5 3 1 2 | B 4");
@@ -227,7 +227,7 @@ class PlanLabelsTest {
   }
 
   @Test
-  void shouldNotTakeTotalsForLabelsWhereLabelsInTheAisleLookLikeSeats() {
+  void shouldNotMistakeTotalsForLabelsWhereAisleLabelsLookLikeSeats() {
     String plan =
         "14,12,10,8,6,4,,1,,2,1,3,5,7,9,11,,,13/,12,10,8,6,4,,2,,2,1,3,5,7,,,,,10"
             + "/,12,10,8,6,4,,3,,2,1,3,5,7,9,11,,,12/,,10,8,6,4,,4,,2,1,3,5,7,9,11,,,11";
@@ -239,14 +239,14 @@ class PlanLabelsTest {
   }
 
   @Test
-  void shouldSayWhichLineGaveTheSeatNumbers() {
+  void shouldReportWhichLineGaveTheSeatNumbers() {
     assertThat(imported("STAGE/,5,6,7,8/A,x,x,x,x/B,x,x,x,x").notes())
         .contains("The seats have the numbers printed in line with them: line 2.")
         .noneMatch(note -> note.contains("numbered from the left"));
   }
 
   @Test
-  void shouldSayThatItCountedMarksWithoutNumbers() {
+  void shouldReportThatItCountedMarksWithoutNumbers() {
     assertThat(imported("A,x,x,x,x/B,x,x,x,x").notes())
         .anyMatch(note -> note.contains("numbered from the left"));
   }
@@ -264,7 +264,7 @@ class PlanLabelsTest {
   }
 
   @Test
-  void shouldCountFromTheLeftWithANoteUnlessItIsToAsk() {
+  void shouldCountFromTheLeftWithANoteUnlessQuestionsAreOn() {
     Success imported = imported(",1,2,3,,1,2,3/A,x,x,x,,x,x,x/B,x,x,x,,x,x,x");
 
     assertThat(Lists.neighbours(imported)).isEqualTo("A 1 2 3 | A 4 5 6 | B 1 2 3 | B 4 5 6");

@@ -63,7 +63,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldKeepAWheelchairMarkAndNameOtherFieldsThatAHouseHasAdded() {
+  void shouldKeepAWheelchairMarkAndReportOtherCustomFields() {
     String seat =
         seat("g", "1", 0).replace("{'seat_guid'", "{'wheelchair':true,'sponsor':'X','seat_guid'");
 
@@ -96,7 +96,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldTellSeatsApartThatShareANameAndSaySo() {
+  void shouldDistinguishAndReportSeatsThatShareAName() {
     Success imported =
         imported(
             PLAN.formatted(
@@ -131,7 +131,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldTakeAreasAsDecoration() {
+  void shouldTreatAreasAsDecoration() {
     Venue venue = venue(PLAN.formatted(row("1", seat("g-1", "1", 0))));
 
     assertThat(venue.areaCount()).isZero();
@@ -164,7 +164,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldTakeTheAnswerOfPretixsApi() {
+  void shouldReadAPretixApiResponse() {
     String plan = PLAN.formatted(row("A", seat("g", "1", 0)));
 
     assertThat(labels(venue("{'id':2,'name':'Main plan','layout':" + plan + "}")))
@@ -172,7 +172,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldTakeALargePlanThatTheApiAnswersAsText() {
+  void shouldReadALargePlanThatTheApiReturnsAsText() {
     String[] seats =
         IntStream.rangeClosed(1, 2000)
             .mapToObj(number -> seat("g" + number, Integer.toString(number), 20 * number))
@@ -188,7 +188,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldReadEveryCharacterOfAPlanThatTheApiAnswersAsText() {
+  void shouldReadEveryCharacterOfAPlanThatTheApiReturnsAsText() {
     String row = "\\u00dc\\ud83c\\udfad \\\"B\\\" \\\\";
     String plan = PLAN.formatted(row(row, seat("g", "1", 0))) + "\n\t ";
     String text =
@@ -199,7 +199,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldReportWhatIsRequiredAndMissing() {
+  void shouldReportMissingRequiredFields() {
     assertFaults(
         "{'zones':[{'rows':[{'seats':[{'seat_number':'1','position':{'x':0,'y':0},"
             + "'category':'Box'},{}]}]}]}",
@@ -226,7 +226,7 @@ class PretixPlanTest {
   }
 
   @Test
-  void shouldPutStandingPlacesThatAHouseAddsBehindTheSeats() {
+  void shouldPutAddedStandingPlacesBehindTheSeats() {
     String plan =
         AREA.formatted("")
             .replaceFirst("\\{", "{'standing':{'name':'Terrace','capacity':248,'available':0},");

@@ -58,7 +58,7 @@ class SeatListImportNotesTest {
   }
 
   @Test
-  void shouldSayThatSoldSeatsAreForSale() {
+  void shouldReportThatSoldSeatsAreForSale() {
     assertThat(Lists.imported("Row,Seat,Status\nA,1,sold\nA,2,free\nA,3,sold\n").notes())
         .singleElement()
         .asString()
@@ -139,7 +139,7 @@ class SeatListImportNotesTest {
   }
 
   @Test
-  void shouldKnowWhatWindowsHasAddedToAnEncoding() {
+  void shouldReadWindowsExtensionsOfAnEncoding() {
     byte[] list = "Section,Row,Seat\n①階,1,1\n".getBytes(Charset.forName("windows-31j"));
     SeatListImportOptions options = new SeatListImportOptions("shift_jis", "", List.of(), true);
 
@@ -157,7 +157,7 @@ class SeatListImportNotesTest {
   }
 
   @Test
-  void shouldTakeOneOfSeveralVenues() {
+  void shouldImportTheChosenOneOfSeveralVenues() {
     SeatListImportOptions options = new SeatListImportOptions("", "", List.of(), true, null, "8");
 
     Success imported = Lists.imported(VENUES.getBytes(UTF_8), options);

@@ -170,7 +170,7 @@ class SeatkeeperDrawingTest {
   }
 
   @Test
-  void shouldBreakRowsWhereTheDrawingSays() {
+  void shouldBreakRowsWhereTheChartSpecifies() {
     String seats = seat("1", 0, "") + "," + seat("2", 50, "") + "," + seat("3", 200, "");
 
     assertThat(venue(drawing(block("", row("", seats)))).runCount()).isEqualTo(2);
@@ -179,7 +179,7 @@ class SeatkeeperDrawingTest {
   }
 
   @Test
-  void shouldTakeThingsOfOneSectionTogether() {
+  void shouldMergeElementsOfTheSameSection() {
     String table =
         "{'type':'table','name':'T','section':'S','x':0,'y':300,'category':'c','seats':["
             + seat("1", 0, "")
@@ -223,7 +223,7 @@ class SeatkeeperDrawingTest {
   }
 
   @Test
-  void shouldSayExactlyWhereFaultsAre() {
+  void shouldReportTheExactLocationOfFaults() {
     assertFaults(
         drawing(
             block(
@@ -243,7 +243,7 @@ class SeatkeeperDrawingTest {
   }
 
   @Test
-  void shouldSayWhatIsMissing() {
+  void shouldReportMissingFields() {
     assertFaults(
         "{'seatkeeperDrawing':1}",
         fault("", "", ImportError.Code.MISSING_FIELD),

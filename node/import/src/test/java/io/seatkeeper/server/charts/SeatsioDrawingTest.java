@@ -39,7 +39,7 @@ class SeatsioDrawingTest {
   }
 
   @Test
-  void shouldTakeNumbersAndTextsAsCategoryKeysAndDropImpossibleColors() {
+  void shouldAcceptNumbersAndTextsAsCategoryKeysAndDropInvalidColors() {
     Venue venue = venue(seatsio("'rows':[" + row("A", seat("1", 0, 0)) + "]"));
 
     assertThat(venue.categories())
@@ -81,7 +81,7 @@ class SeatsioDrawingTest {
   }
 
   @Test
-  void shouldMeasureToTheFocalPointOfTheDrawing() {
+  void shouldMeasureToTheFocalPointOfTheChart() {
     Venue venue =
         venue(seatsio("'rows':[" + row("A", seat("1", 30, 40)) + "],'focalPoint':{'x':0,'y':0}"));
 
@@ -280,7 +280,7 @@ class SeatsioDrawingTest {
   }
 
   @Test
-  void shouldSayThatPicturesWereLeftOut() {
+  void shouldReportThatPicturesWereLeftOut() {
     String rows = "'rows':[" + row("A", seat("1", 0, 0)) + "]";
 
     assertThat(imported(seatsio(rows + ",'backgroundImage':{'backgroundImageKey':'k'}")).notes())
@@ -329,7 +329,7 @@ class SeatsioDrawingTest {
   }
 
   @Test
-  void shouldNameMarksAndThingsThatAChartCannotKeep() {
+  void shouldReportMarksAndElementsThatAChartCannotKeep() {
     String marked =
         seat("1", 0, 0).replaceFirst("\\{", "{'plusSize':true,'vertigo':false,'published':true,");
 

@@ -54,7 +54,7 @@ class ColumnProfileTest {
         "Betaald via iDEAL|Nog niet betaald",
         "|||2026-11-20 09:00"
       })
-  void shouldSeeThatAColumnMayMatter(String cells) {
+  void shouldDetectAColumnThatMayMatter(String cells) {
     assertThat(mayMatter(Stream.of(cells.split("\\|", -1)))).isTrue();
   }
 
@@ -74,29 +74,29 @@ class ColumnProfileTest {
         "HK3F9Q2X1|HK3F9Q2X2",
         "Needs a seat near the exit||Vegetarian"
       })
-  void shouldPassOverNamesNotesAndConstants(String cells) {
+  void shouldIgnoreNamesNotesAndConstants(String cells) {
     assertThat(mayMatter(Stream.of(cells.split("\\|", -1)))).isFalse();
   }
 
   @Test
-  void shouldSeeOneDifferentValueAtTheEndOfALongList() {
+  void shouldDetectOneDifferentValueAtTheEndOfALongList() {
     assertThat(mayMatter(row -> row == 4_999 ? "storno" : "")).isTrue();
   }
 
   @Test
-  void shouldSeeTheManyPerformancesOfASeason() {
+  void shouldDetectTheManyPerformancesOfASeason() {
     assertThat(mayMatter(row -> "The evening of the play number " + row % 60)).isTrue();
   }
 
   @Test
-  void shouldPassOverASingleWordThatIsHeadedAsANote() {
+  void shouldIgnoreASingleWordThatIsHeadedAsANote() {
     List<SheetRow> lines = List.of(new SheetRow(2, List.of("vegan")), new SheetRow(3, List.of("")));
 
     assertThat(new ColumnProfile(0, "Notes", lines).mayMatter()).isFalse();
   }
 
   @Test
-  void shouldPassOverARunningNumber() {
+  void shouldIgnoreARunningNumber() {
     assertThat(mayMatter(row -> Integer.toString(row + 1))).isFalse();
   }
 }

@@ -22,14 +22,14 @@ class BuyerSignaturesTest {
   }
 
   @Test
-  void shouldTakeWhatTheShopSigned() {
+  void shouldAcceptASignatureOfTheShop() {
     assertThat(signatures.verify("anna-7", ANNA)).isTrue();
     assertThat(signatures.verify("anna-7", ANNA.toUpperCase(Locale.ROOT))).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "anna-7", "93acd8743207ebe099f0d64aaa749a1b151acd03e7616ef29fb2ee83"})
-  void shouldRefuseWhatIsNoSignature(String text) {
+  void shouldRejectAMalformedSignature(String text) {
     assertThat(signatures.verify("anna-7", text)).isFalse();
   }
 

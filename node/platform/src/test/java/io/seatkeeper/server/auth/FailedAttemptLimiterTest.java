@@ -29,7 +29,7 @@ class FailedAttemptLimiterTest {
   }
 
   @Test
-  void shouldCountAnewAfterAMinute() {
+  void shouldResetTheCountAfterAMinute() {
     wrong("a", FailedAttemptLimiter.MAX_FAILURES, 0);
 
     wrong("a", 1, 61 * SECOND);
@@ -50,7 +50,7 @@ class FailedAttemptLimiterTest {
   }
 
   @Test
-  void shouldForgetTheAddressThatTriedLongestAgo() {
+  void shouldEvictTheLeastRecentlySeenAddress() {
     wrong("first", FailedAttemptLimiter.MAX_FAILURES, 0);
     for (int address = 0; address < FailedAttemptLimiter.MAX_ADDRESSES; address++) {
       limiter.recordFailure("address " + address, SECOND);

@@ -17,7 +17,7 @@ class HoldTokenSignerTest {
       new HoldTokenSigner("main", SigningKeys.of("a secret of the node".getBytes(UTF_8)));
 
   @Test
-  void shouldVerifyWhatItMade() {
+  void shouldVerifyItsOwnTokens() {
     HoldToken made = signer.issue(random, 5000, 900_000, "buyer-7");
 
     HoldToken verified = signer.verify(made.text());
@@ -67,7 +67,7 @@ class HoldTokenSignerTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoToken() {
+  void shouldRejectAMalformedToken() {
     for (String text : new String[] {"", "x", "!!!!", "A".repeat(401), "AQ", "A".repeat(200)}) {
       assertThat(refusal(signer, text)).as(text).isEqualTo("HOLD_TOKEN_INVALID");
     }

@@ -24,7 +24,7 @@ class OrderKeysTest {
   private static final RequestKey ASKED = new RequestKey(1, 2, 3, 4);
 
   @Test
-  void shouldNameARequestsOrderTheSameWheneverItIsAsked() {
+  void shouldDeriveTheSameOrderIdForARepeatedRequest() {
     OrderIds once = KEYS.deriveIds("show", ASKED, 0);
 
     assertThat(KEYS.deriveIds("show", ASKED, 0)).isEqualTo(once);
@@ -47,7 +47,7 @@ class OrderKeysTest {
   }
 
   @Test
-  void shouldKnowTheKeyOfAnOrderFromEveryOther() {
+  void shouldAcceptOnlyTheOrdersOwnKey() {
     String key = KEYS.orderKey(OrderKeys.Subject.of("show", "K7Q2-9XFD", null));
 
     assertThat(KEYS.isOrderKey(OrderKeys.Subject.of("show", "K7Q2-9XFD", null), key)).isTrue();
@@ -63,7 +63,7 @@ class OrderKeysTest {
   }
 
   @Test
-  void shouldReadWhatPeopleTypeForAReference() {
+  void shouldNormaliseATypedReference() {
     assertThat(OrderKeys.normaliseReference("k7q29xfd")).isEqualTo("K7Q2-9XFD");
     assertThat(OrderKeys.normaliseReference("k7q2 9xfd ")).isEqualTo("K7Q2-9XFD");
     assertThat(OrderKeys.normaliseReference("K7Q2-9XFD")).isEqualTo("K7Q2-9XFD");

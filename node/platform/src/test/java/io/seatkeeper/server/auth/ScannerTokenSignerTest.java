@@ -26,7 +26,7 @@ class ScannerTokenSignerTest {
   }
 
   @Test
-  void shouldSayWhatItOpens() {
+  void shouldCarryItsScope() {
     ScannerToken claimed = ScannerTokenSigner.parseUnverified(token.text());
 
     PASSES.verify(claimed, NOW);
@@ -44,7 +44,7 @@ class ScannerTokenSignerTest {
   }
 
   @Test
-  void shouldOpenWithAPassOfAnEarlierBuild() {
+  void shouldAcceptAScannerCodeOfAnEarlierBuild() {
     ScannerToken claimed =
         ScannerTokenSigner.parseUnverified(
             "AWspfnQEbWFpbgxFbnRyw6llIG5vcmQEZ2FsYQtnYWxhLnNlY29uZPxVyDtLr28hYQZ743vMzM8");
@@ -56,13 +56,13 @@ class ScannerTokenSignerTest {
   }
 
   @Test
-  void shouldEnd() {
+  void shouldExpire() {
     assertThatThrownBy(() -> PASSES.verify(token, token.until()))
         .hasMessageContaining("is no longer valid");
   }
 
   @Test
-  void shouldOpenNothingOfAnotherWorkspace() {
+  void shouldGrantNothingInAnotherWorkspace() {
     assertThatThrownBy(() -> passes("main", "another").verify(token, NOW))
         .hasMessageContaining("not issued here");
     assertThatThrownBy(() -> passes("other", "a secret").verify(token, NOW))
@@ -70,7 +70,7 @@ class ScannerTokenSignerTest {
   }
 
   @Test
-  void shouldNotLetItselfBeAltered() {
+  void shouldRejectAnAlteredScannerCode() {
     for (int at = 0; at < token.text().length() - 1; at++) {
       char other = token.text().charAt(at) == 'A' ? 'B' : 'A';
       String altered = token.text().substring(0, at) + other + token.text().substring(at + 1);
@@ -82,7 +82,7 @@ class ScannerTokenSignerTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoPass() {
+  void shouldRejectAMalformedScannerCode() {
     for (String text : List.of("", "x", "====", "AAAA", "A".repeat(3000))) {
       assertThatThrownBy(() -> ScannerTokenSigner.parseUnverified(text))
           .hasMessageContaining("not issued here");

@@ -51,7 +51,7 @@ class SessionTest {
   }
 
   @Test
-  void shouldBeKnownToEveryNodeOfTheCluster() {
+  void shouldBeValidOnEveryNodeOfTheCluster() {
     Session begun = begin(TEST_KEY);
 
     Session known = Objects.requireNonNull(there.verifySession(begun.text(), NOW + 1000));
@@ -62,12 +62,12 @@ class SessionTest {
   }
 
   @Test
-  void shouldBeUnknownWhereTheWorkspaceHasAnotherSecret() {
+  void shouldBeInvalidWhereTheWorkspaceHasAnotherSecret() {
     assertThat(node("another secret").verifySession(begin(TEST_KEY).text(), NOW)).isNull();
   }
 
   @Test
-  void shouldGoOnAfterAnUpgrade() {
+  void shouldStayValidAfterAnUpgrade() {
     String before =
         "AWVKe8sj8FOV4DfVGQTKz8NTqjhuPvYKmkTHTJKBFauuAAABoxrvfgCNc8T_l44q8757tVIiufj10SdNfMLiWICy8t8Q"
             + "JYvW2CBxPriIG3COPpjI4Ph_X7o";
@@ -78,7 +78,7 @@ class SessionTest {
   }
 
   @Test
-  void shouldNotTellTheKeysHash() {
+  void shouldNotRevealTheKeysHash() {
     byte[] text = Base64.getUrlDecoder().decode(begin(TEST_KEY).text());
 
     assertThat(HexFormat.of().formatHex(text)).doesNotContain(WorkspaceKeys.hash(TEST_KEY));
@@ -105,7 +105,7 @@ class SessionTest {
   }
 
   @Test
-  void shouldBeWorthlessWithAnyByteChanged() {
+  void shouldBeInvalidWithAnyByteChanged() {
     byte[] sealed = Base64.getUrlDecoder().decode(begin(TEST_KEY).text());
     for (int at = 0; at < sealed.length; at++) {
       byte[] changed = sealed.clone();
@@ -117,7 +117,7 @@ class SessionTest {
   }
 
   @Test
-  void shouldBeNothingElse() {
+  void shouldRejectMalformedSessions() {
     Session begun = begin(TEST_KEY);
 
     assertThat(List.of("", "x", "ä", "=", "A".repeat(119), begun.csrf(), begun.text() + "AAAA"))

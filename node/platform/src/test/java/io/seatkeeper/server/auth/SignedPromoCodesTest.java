@@ -12,7 +12,7 @@ class SignedPromoCodesTest {
       new SignedPromoCodes(SignedPromoCodes.newKey(new SecureRandom()));
 
   @Test
-  void shouldKnowEachOfItsCodesByItsNumber() {
+  void shouldResolveEachOfItsCodesToItsNumber() {
     for (int number : new int[] {0, 1, 25, 26, 9999, SignedPromoCodes.MAX_CODES - 1}) {
       String plain = codes.code(number).replace("-", "");
 
@@ -28,14 +28,14 @@ class SignedPromoCodesTest {
   }
 
   @Test
-  void shouldKnowNoCodeOfAnotherList() {
+  void shouldRejectACodeOfAnotherList() {
     SignedPromoCodes other = new SignedPromoCodes(SignedPromoCodes.newKey(new SecureRandom()));
 
     assertThat(codes.isValid(other.code(7).replace("-", ""))).isFalse();
   }
 
   @Test
-  void shouldTakeNothingElseForACode() {
+  void shouldRejectAMalformedCode() {
     assertThat(SignedPromoCodes.parseNumber("SUMMER")).isNegative();
     assertThat(SignedPromoCodes.parseNumber("0000AAAAAAAA")).isNegative();
     assertThat(SignedPromoCodes.parseNumber("ÄÖÜßAAAAAAAA")).isNegative();

@@ -10,7 +10,7 @@ class BodyBudgetTest {
   private final BodyBudget budget = new BodyBudget(4 * MIB);
 
   @Test
-  void shouldLeavePurchasesRoomWhateverLargeBodiesTake() {
+  void shouldReserveRoomForPurchasesDespiteLargeBodies() {
     assertThat(budget.tryAcquire(0, MIB)).isTrue();
     assertThat(budget.tryAcquire(0, MIB)).isTrue();
     assertThat(budget.tryAcquire(0, MIB)).isFalse();
@@ -22,7 +22,7 @@ class BodyBudgetTest {
   }
 
   @Test
-  void shouldHaveAllAgainOnceAllIsGivenBack() {
+  void shouldRegainItsFullBudgetOnceAllIsReleased() {
     for (int turn = 0; turn < 100; turn++) {
       long taken = 0;
       while (budget.tryAcquire(taken, 50_000)) {

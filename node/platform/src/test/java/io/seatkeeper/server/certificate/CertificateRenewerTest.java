@@ -157,7 +157,7 @@ class CertificateRenewerTest {
   }
 
   @Test
-  void shouldPollRenewalInformationAsOftenAsTheAuthoritySays() throws InterruptedException {
+  void shouldPollRenewalInformationAtTheAuthoritysInterval() throws InterruptedException {
     authority.retryAfter = "3600";
     renewer.renewIfDue();
     renewer.renewIfDue();

@@ -112,7 +112,7 @@ class AdmissionQueueTest {
   }
 
   @Test
-  void shouldLetWhoeverFinishesPassThoseWhoBegin() throws IOException {
+  void shouldPrioritiseFinishingPurchasesOverNewOnes() throws IOException {
     takeAllPlaces();
     List<Caller> begin = beginning(20);
 
@@ -165,7 +165,7 @@ class AdmissionQueueTest {
   }
 
   @Test
-  void shouldServeWhoeverFinishesBeforeHoldsThatCameEarlier() throws Exception {
+  void shouldServeFinishingPurchasesBeforeEarlierHolds() throws Exception {
     takeAllPlaces();
     List<Caller> all = new ArrayList<>();
     for (int number = 0; number < 10; number++) {
@@ -205,7 +205,7 @@ class AdmissionQueueTest {
   }
 
   @Test
-  void shouldLetInWhoeverWaitsOnceThereArePlaces() throws IOException {
+  void shouldAdmitQueuedRequestsOnceSlotsAreFree() throws IOException {
     List<Long> inside = takeAllPlaces();
     List<Caller> begin = beginning(2);
 
@@ -222,7 +222,7 @@ class AdmissionQueueTest {
   }
 
   @Test
-  void shouldAnswerOneConnectionInTheOrderOfItsRequests() throws IOException {
+  void shouldRespondInRequestOrderOnOneConnection() throws IOException {
     takeAllPlaces();
     Caller caller = caller();
 
@@ -235,7 +235,7 @@ class AdmissionQueueTest {
   }
 
   @Test
-  void shouldNotWaitForThoseWhoHaveLeft() throws IOException {
+  void shouldNotWaitForDisconnectedClients() throws IOException {
     takeAllPlaces();
     for (Caller caller : beginning(20)) {
       caller.socket.close();

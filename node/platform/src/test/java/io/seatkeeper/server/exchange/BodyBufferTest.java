@@ -19,7 +19,7 @@ class BodyBufferTest {
   }
 
   @Test
-  void shouldJoinWhatCameInPieces() {
+  void shouldJoinChunks() {
     BodyBuffer bodyBuffer = body();
     for (String piece : new String[] {"one ", "", "two ", "three"}) {
       assertThat(bodyBuffer.add(Buffer.buffer(piece))).isNull();

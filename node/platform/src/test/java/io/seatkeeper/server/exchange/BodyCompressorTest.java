@@ -33,14 +33,14 @@ class BodyCompressorTest {
   }
 
   @Test
-  void shouldTakeLittleTroubleWithPictures() {
+  void shouldSpendLittleEffortOnPictures() {
     pack(picture());
 
     assertThat(bodyCompressor.fullEffortBytes()).isLessThan(PICTURE_BYTES / 10);
   }
 
   @Test
-  void shouldMakePicturesInLettersSmaller() {
+  void shouldCompressPicturesEncodedAsText() {
     byte[] letters = Base64.getEncoder().encode(picture());
 
     pack(letters);
@@ -50,7 +50,7 @@ class BodyCompressorTest {
   }
 
   @Test
-  void shouldPackTheTextBehindAPicture() {
+  void shouldCompressTheTextAfterAPicture() {
     pack(picture());
     int before = packed.size();
 
@@ -61,7 +61,7 @@ class BodyCompressorTest {
   }
 
   @Test
-  void shouldGiveBackWhatItWasGiven() throws IOException {
+  void shouldRoundTripABody() throws IOException {
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     for (byte[] each :
         new byte[][] {new byte[3_000_000], picture(), new byte[PICTURE_BYTES], picture()}) {

@@ -64,7 +64,7 @@ class BuyerRateLimiterTest {
   }
 
   @Test
-  void shouldKeepRoomAtAnAddressForThoseWhoHaveAskedLittle() {
+  void shouldReserveCapacityAtAnAddressForLightCallers() {
     BuyerRateLimiter narrow =
         new BuyerRateLimiter(new Rate(30, 100), new Rate(100, 1000), Rate.UNLIMITED);
     for (int round = 0; round < 100; round++) {
@@ -92,14 +92,14 @@ class BuyerRateLimiterTest {
   }
 
   @Test
-  void shouldCountWhoSharesAConnectionByTheirAddressAlone() {
+  void shouldLimitCallersOnASharedConnectionByAddressOnly() {
     for (int request = 0; request < 10_000; request++) {
       assertThat(usual.tryAcquire(from(GATEWAY, 0), false, 0)).isNull();
     }
   }
 
   @Test
-  void shouldLetNothingButTheAddressCountWhereThatIsAllThatIsLimited() {
+  void shouldCountOnlyTheAddressWhenItIsTheOnlyLimit() {
     RateLimits old =
         new RateLimits(
             Rate.UNLIMITED,

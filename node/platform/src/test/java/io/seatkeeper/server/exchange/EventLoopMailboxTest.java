@@ -20,7 +20,7 @@ class EventLoopMailboxTest {
   }
 
   @Test
-  void shouldGoOnAfterATaskForWhichThereWasNoMemory() throws Exception {
+  void shouldContinueAfterATaskRunsOutOfMemory() throws Exception {
     CompletableFuture<String> next = new CompletableFuture<>();
     loop.post(
         () -> {
@@ -32,7 +32,7 @@ class EventLoopMailboxTest {
   }
 
   @Test
-  void shouldNotFailWhoPostsAfterItHasEnded() {
+  void shouldNotFailAPostAfterShutdown() {
     Vertx stopped = Vertx.vertx();
     EventLoopMailbox loop = new EventLoopMailbox(stopped.getOrCreateContext());
     stopped.close().await();

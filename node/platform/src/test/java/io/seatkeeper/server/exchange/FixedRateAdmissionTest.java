@@ -27,7 +27,7 @@ class FixedRateAdmissionTest {
   }
 
   @Test
-  void shouldLetInTheBurstAndThenTheRate() {
+  void shouldAdmitTheBurstAndThenTheRate() {
     FixedRateAdmission admission = new FixedRateAdmission(new Rate(10, 5));
 
     assertThat(come(admission, 8, 0)).startsWith(0, 0, 0, 0, 0).doesNotContainSequence(0, 1, 0);
@@ -36,7 +36,7 @@ class FixedRateAdmissionTest {
   }
 
   @Test
-  void shouldLetAnotherInForWhoBeganNothing() {
+  void shouldReuseTheAdmissionOfARequestThatBeganNothing() {
     FixedRateAdmission admission = new FixedRateAdmission(new Rate(10, 2));
     come(admission, 3, 0);
 
@@ -46,7 +46,7 @@ class FixedRateAdmissionTest {
   }
 
   @Test
-  void shouldSpreadThoseItSendsBackOverTheTimeTheyWouldFill() {
+  void shouldSpreadRetryTimesAtTheAdmissionRate() {
     FixedRateAdmission admission = new FixedRateAdmission(new Rate(10, 1));
     come(admission, 51, 0);
 
@@ -58,14 +58,14 @@ class FixedRateAdmissionTest {
   }
 
   @Test
-  void shouldNeverSendAnybodyAwayForLongerThanHalfAMinute() {
+  void shouldCapRetryAfterAtHalfAMinute() {
     FixedRateAdmission admission = new FixedRateAdmission(new Rate(1, 1));
 
     assertThat(come(admission, 1000, 0)).allMatch(seconds -> seconds <= 31).contains(30);
   }
 
   @Test
-  void shouldLetEverybodyInWithoutALimit() {
+  void shouldAdmitEverybodyWithoutALimit() {
     FixedRateAdmission admission = new FixedRateAdmission(Rate.UNLIMITED);
 
     assertThatCode(() -> come(admission, 10_000, 0)).doesNotThrowAnyException();

@@ -27,7 +27,7 @@ class RateBucketsTest {
   }
 
   @Test
-  void shouldNotCountWhatItRefused() {
+  void shouldNotCountRejectedRequests() {
     for (int request = 0; request < 50; request++) {
       buckets.tryAcquire("a", 0);
     }
@@ -36,7 +36,7 @@ class RateBucketsTest {
   }
 
   @Test
-  void shouldLetTheSameBurstPassHoweverLongNobodyAsked() {
+  void shouldCapTheBurstAfterAnyIdleTime() {
     buckets.tryAcquire("a", 0);
 
     int passed = 0;
@@ -58,7 +58,7 @@ class RateBucketsTest {
   }
 
   @Test
-  void shouldForgetWhoHasNotAskedForLongestWhenThereAreTooMany() {
+  void shouldEvictTheLeastRecentCallerWhenFull() {
     for (int request = 0; request < 6; request++) {
       buckets.tryAcquire("busy", 0);
     }

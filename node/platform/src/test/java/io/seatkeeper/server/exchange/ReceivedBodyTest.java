@@ -36,7 +36,7 @@ class ReceivedBodyTest {
   }
 
   @Test
-  void shouldRefuseWhatIsTooLongUnpacked() throws IOException {
+  void shouldRejectABodyThatIsTooLongDecompressed() throws IOException {
     ReceivedBody body = new ReceivedBody(pieces(Gzip.compress(new byte[MAX_BYTES + 1])), true);
 
     assertThatThrownBy(() -> body.requireAtMost(MAX_BYTES))
@@ -45,14 +45,14 @@ class ReceivedBodyTest {
   }
 
   @Test
-  void shouldTakeWhatIsJustAsLongAsItMayBe() throws IOException {
+  void shouldAcceptABodyOfExactlyTheMaxLength() throws IOException {
     ReceivedBody body = new ReceivedBody(pieces(Gzip.compress(new byte[MAX_BYTES])), true);
 
     assertThatCode(() -> body.requireAtMost(MAX_BYTES)).doesNotThrowAnyException();
   }
 
   @Test
-  void shouldLeaveDamagedBodiesToWhoReadsThem() throws IOException {
+  void shouldLeaveDamagedBodiesToTheirReader() throws IOException {
     byte[] sound = Gzip.compress(new byte[1000]);
     byte[] cut = Arrays.copyOf(sound, sound.length - 3);
     Arrays.fill(cut, cut.length - 4, cut.length, (byte) 0x7F);

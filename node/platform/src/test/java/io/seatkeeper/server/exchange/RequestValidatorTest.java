@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class RequestValidatorTest {
   @Test
-  void shouldTakeListsUnderTheirOwnTypes() {
+  void shouldAcceptListsUnderTheirOwnContentTypes() {
     assertThat(
             List.of(
                 "text/csv; charset=utf-8",

@@ -23,21 +23,21 @@ class RetryAfterSpreaderTest {
   }
 
   @Test
-  void shouldRememberWhomItHasToldWhenTimePasses() {
+  void shouldKeepAssignedRetriesWhenTimePasses() {
     told(5, 100, 2);
 
     assertThat(told(3, 101, 2)).containsExactly(2, 3, 3);
   }
 
   @Test
-  void shouldSpreadThoseWhoAreTooManyOverAllSeconds() {
+  void shouldSpreadTheOverflowOverAllSeconds() {
     told(30, 100, 1);
 
     assertThat(told(30, 100, 1)).doesNotHaveDuplicates().allMatch(seconds -> seconds <= 30);
   }
 
   @Test
-  void shouldBeginAnewAfterALongTime() {
+  void shouldResetAfterALongTime() {
     told(30, 100, 1);
 
     assertThat(told(2, 100_000, 1)).containsExactly(1, 2);

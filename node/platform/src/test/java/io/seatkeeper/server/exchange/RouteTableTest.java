@@ -35,13 +35,13 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldDecodeWhatStandsForParameters() {
+  void shouldDecodePathParameters() {
     assertThat(table.match("/v1/events/a/objects/Box%2F1%20%C3%A9+").values())
         .containsExactly("a", "Box/1 é+");
   }
 
   @Test
-  void shouldFindNothingBesideTheRoutes() {
+  void shouldMatchNoOtherPath() {
     for (String path :
         new String[] {
           "/",
@@ -76,12 +76,12 @@ class RouteTableTest {
   }
 
   @Test
-  void shouldSayWhichMethodsAPathTakes() {
+  void shouldListTheAllowedMethodsOfAPath() {
     assertThat(table.match("/v1/events/show").allowedMethods()).isEqualTo("DELETE, GET, HEAD");
   }
 
   @Test
-  void shouldRefuseTwoRoutesForTheSame() {
+  void shouldRejectDuplicateRoutes() {
     assertThatThrownBy(() -> new RouteTable(List.of(LIST, LIST)))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -13,20 +13,20 @@ class TrustedProxiesTest {
   private final TrustedProxies proxies = TrustedProxies.of(List.of("10.0.0.0/8", "::1"));
 
   @Test
-  void shouldBelieveNobodyWhoIsNotListed() {
+  void shouldTrustNoUnlistedProxy() {
     assertThat(client("192.0.2.1", "198.51.100.7")).isEqualTo("192.0.2.1");
     assertThat(TrustedProxies.NONE.client("10.0.0.1", List.of("198.51.100.7")))
         .isEqualTo(InetAddress.ofLiteral("10.0.0.1"));
   }
 
   @Test
-  void shouldTakeAProxysWordForWhoIsBehindIt() {
+  void shouldUseTheClientAddressFromATrustedProxy() {
     assertThat(client("10.1.2.3", "198.51.100.7")).isEqualTo("198.51.100.7");
     assertThat(client("::1", "2001:db8::7")).isEqualTo("2001:db8:0:0:0:0:0:7");
   }
 
   @Test
-  void shouldNotBelieveWhatTheClientSaidItself() {
+  void shouldIgnoreAddressesSuppliedByTheClient() {
     assertThat(client("10.0.0.1", "203.0.113.9, 198.51.100.7")).isEqualTo("198.51.100.7");
     assertThat(client("10.0.0.1", "203.0.113.9", "198.51.100.7")).isEqualTo("198.51.100.7");
   }
@@ -38,7 +38,7 @@ class TrustedProxiesTest {
   }
 
   @Test
-  void shouldStayWithWhatItKnowsWhereTheHeaderIsNonsense() {
+  void shouldKeepTheLastTrustedAddressWhenTheHeaderIsMalformed() {
     assertThat(client("10.0.0.1", "unknown")).isEqualTo("10.0.0.1");
     assertThat(client("10.0.0.1", "198.51.100.7, ")).isEqualTo("10.0.0.1");
     assertThat(client("10.0.0.1", "evil.example")).isEqualTo("10.0.0.1");
@@ -52,7 +52,7 @@ class TrustedProxiesTest {
   }
 
   @Test
-  void shouldKnowWholeNetworksAndNothingBesides() {
+  void shouldMatchExactlyTheListedNetworks() {
     TrustedProxies some = TrustedProxies.of(List.of("172.16.0.0/12", "2001:db8::/33"));
 
     assertThat(trusted(some, "172.31.255.255")).isTrue();

@@ -81,12 +81,12 @@ final class HttpsPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "::1", PROXY})
-  void shouldTakeSecretKeysFromLoopbackAndTrustedProxies(String peer) throws IOException {
+  void shouldAcceptSecretKeysFromLoopbackAndTrustedProxies(String peer) throws IOException {
     assertThat(send(peer, WITH_KEY)).startsWith(SERVED);
   }
 
   @Test
-  void shouldTakeOnlyTheOperatorKeyFromItsOwnNetworkAddress() throws IOException {
+  void shouldAcceptOnlyTheOperatorKeyFromItsOwnNetworkAddress() throws IOException {
     String command = WITH_KEY.replace(SECRET_KEY, OPERATOR_KEY);
 
     assertThat(send(OWN_ADDRESS, command)).startsWith(SERVED);

@@ -99,7 +99,7 @@ class EncodedSeatMapCacheTest {
   }
 
   @Test
-  void shouldTakeTheMapAnewAfterAWhile() throws Exception {
+  void shouldRebuildTheMapAfterAWhile() throws Exception {
     EncodedSeatMap first = read().map();
     shard.apply(() -> List.of(gala.move(1, "held")));
     nanos.addAndGet(EncodedSeatMapCache.PAUSE_MILLIS * MILLI);
@@ -124,7 +124,7 @@ class EncodedSeatMapCacheTest {
   }
 
   @Test
-  void shouldShowWhatACallerHasSeen() throws Exception {
+  void shouldServeAMapAtLeastAsNewAsTheCallerHasSeen() throws Exception {
     EncodedSeatMapCache timed =
         new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM);
     long before = timed.read("gala", null).get(60, SECONDS).map().version();
@@ -137,7 +137,7 @@ class EncodedSeatMapCacheTest {
   }
 
   @Test
-  void shouldTakeTheMapOnceForManyWhoAsk() throws Exception {
+  void shouldBuildTheMapOnceForConcurrentCallers() throws Exception {
     EncodedSeatMapCache timed =
         new EncodedSeatMapCache(shard.router(), executor, TimeSource.SYSTEM);
     int reads = shard.reads();
@@ -156,14 +156,14 @@ class EncodedSeatMapCacheTest {
   }
 
   @Test
-  void shouldSayWhenThereIsNoSuchEvent() {
+  void shouldReportAnUnknownEvent() {
     assertThatExceptionOfType(ExecutionException.class)
         .isThrownBy(() -> cache.read("nothing", null).get(60, SECONDS))
         .withCauseInstanceOf(EventUnknownException.class);
   }
 
   @Test
-  void shouldShowTheEventThatTookAnothersPlace() throws Exception {
+  void shouldShowTheEventThatReplacedAnother() throws Exception {
     int first = read().map().event();
     shard.delete(gala);
     shard.create(8, "gala", 5);

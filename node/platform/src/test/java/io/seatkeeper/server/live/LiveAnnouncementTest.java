@@ -61,7 +61,7 @@ class LiveAnnouncementTest {
   }
 
   @Test
-  void shouldGreetAfterTheMap() throws Exception {
+  void shouldSendTheAnnouncementAfterTheMap() throws Exception {
     try (SseClient client = SseClient.open(port, "gala", null)) {
       assertThat(client.nextNews().name()).isEqualTo("snapshot");
       Message greeting = client.nextNews();
@@ -74,7 +74,7 @@ class LiveAnnouncementTest {
   }
 
   @Test
-  void shouldTellWhatHasChangedAfterTheChange() throws Exception {
+  void shouldSendAnUpdatedAnnouncementAfterTheChange() throws Exception {
     try (SseClient one = SseClient.open(port, "gala", null);
         SseClient other = SseClient.open(port, "gala", null)) {
       for (SseClient client : List.of(one, other)) {
@@ -98,7 +98,7 @@ class LiveAnnouncementTest {
   }
 
   @Test
-  void shouldGreetWithWhatIsTrueOnceAStateCameFromElsewhere() throws Exception {
+  void shouldSendTheCurrentAnnouncementAfterTheStateIsReplaced() throws Exception {
     try (SseClient client = SseClient.open(port, "gala", null)) {
       client.nextNews();
       assertThat(client.nextNews().data().getBoolean("fenced")).isFalse();
@@ -112,7 +112,7 @@ class LiveAnnouncementTest {
   }
 
   @Test
-  void shouldGreetWhoComesBackWithWhatIsTrueByThen() throws Exception {
+  void shouldSendTheCurrentAnnouncementToAReturningWatcher() throws Exception {
     String lastId;
     try (SseClient client = SseClient.open(port, "gala", null)) {
       client.nextNews();

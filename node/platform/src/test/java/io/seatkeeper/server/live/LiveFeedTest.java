@@ -59,7 +59,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldTellChangesAsTheyHappen() throws Exception {
+  void shouldSendChangesAsTheyHappen() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       MapModel model = new MapModel();
@@ -79,7 +79,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldTellEveryKindOfChange() throws Exception {
+  void shouldSendEveryKindOfChange() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       MapModel model = new MapModel();
@@ -97,7 +97,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldTellNothingOfOtherEvents() throws Exception {
+  void shouldSendNothingOfOtherEvents() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     FakeEvent other = shard.create(4, "other", 10);
     try (SseClient client = open(null)) {
@@ -163,7 +163,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldNotTellAgainWhatHappenedBeforeATimeWhenNobodyWatched() throws Exception {
+  void shouldNotResendChangesFromBeforeAPeriodWithoutWatchers() throws Exception {
     int pauseMillis = 3000;
     serve(new LiveFeedLimits(10, 1000, pauseMillis, 10_000, 10_000, 100));
     MapModel model = new MapModel();
@@ -188,7 +188,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldGoOnWhereNothingWasMissed() throws Exception {
+  void shouldResumeWhenNothingWasMissed() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     MapModel model = new MapModel();
     String lastId;
@@ -208,7 +208,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldSendTheWholeMapToWhoMissedTooMuch() throws Exception {
+  void shouldSendTheWholeMapToAWatcherThatMissedTooMuch() throws Exception {
     serve(new LiveFeedLimits(10, 1000, 50, 10_000, 10_000, 3));
     String lastId = shard.status().token().toString();
     for (int seat = 0; seat < 4; seat++) {
@@ -230,7 +230,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldSendTheWholeMapWhereTheTrailHasAGap() throws Exception {
+  void shouldSendTheWholeMapWhenTheAuditLogHasAGap() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     String lastId = shard.status().token().toString();
     shard.apply(() -> List.of(gala.move(1, "held")));
@@ -241,7 +241,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldSendTheWholeMapWhereTheTrailLacksTheLastChange() throws Exception {
+  void shouldSendTheWholeMapWhenTheAuditLogLacksTheLastChange() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     String lastId = shard.status().token().toString();
     Runnable rest = shard.begin(() -> List.of(gala.move(1, "held")));
@@ -252,7 +252,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldSendTheWholeMapToWhoComesFromAnotherHistory() throws Exception {
+  void shouldSendTheWholeMapToAWatcherFromAnotherHistory() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     long index = shard.status().index();
 
@@ -263,7 +263,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldSendTheWholeMapOfTheEventThatTookAnothersPlace() throws Exception {
+  void shouldSendTheWholeMapOfTheEventThatReplacedAnother() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     String lastId = shard.status().token().toString();
     shard.delete(gala);
@@ -313,7 +313,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldNotPassForLiveWhileTheNodeIsCutOff() throws Exception {
+  void shouldNotAppearLiveWhileTheNodeIsPartitioned() throws Exception {
     serve(new LiveFeedLimits(10, 1000, 50, 20, 10_000, 100));
     try (SseClient before = open(null)) {
       before.nextNews();
@@ -354,7 +354,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldSayWhenThereIsNoSuchEvent() throws Exception {
+  void shouldReportAnUnknownEvent() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = SseClient.open(port, "nothing", null)) {
       assertThat(client.status()).isEqualTo(404);
@@ -376,7 +376,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldForgetWatchersThatClose() throws Exception {
+  void shouldRemoveWatchersThatClose() throws Exception {
     serve(LiveFeedLimits.DEFAULT);
     List<SseClient> clients = new ArrayList<>();
     for (int client = 0; client < 20; client++) {
@@ -391,7 +391,7 @@ class LiveFeedTest {
   }
 
   @Test
-  void shouldEndEveryAnswerWhenItCloses() throws Exception {
+  void shouldEndEveryResponseWhenItCloses() throws Exception {
     LiveFeed feed = serve(LiveFeedLimits.DEFAULT);
     try (SseClient client = open(null)) {
       client.nextNews();

@@ -36,7 +36,7 @@ class CommandRatesTest {
   }
 
   @Test
-  void shouldForgetWhatIsOlderThanTenMinutes() {
+  void shouldEvictSamplesOlderThanTenMinutes() {
     rates.recordCommit(false, 1_000_000);
     pass(600_000);
     int last = rates.series(600).committed().getFirst();
@@ -51,7 +51,7 @@ class CommandRatesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {100, 640, 1_000, 4_999, 77_000, 1_500_000})
-  void shouldTellLatenciesToAFifth(long micros) {
+  void shouldReportLatenciesWithinTwentyPercent(long micros) {
     for (int command = 0; command < 100; command++) {
       rates.recordCommit(false, TimeUnit.MICROSECONDS.toNanos(micros));
     }
@@ -64,7 +64,7 @@ class CommandRatesTest {
   }
 
   @Test
-  void shouldTellTheSlowOnesFromTheRest() {
+  void shouldDistinguishSlowCommandsFromTheRest() {
     for (int command = 0; command < 98; command++) {
       rates.recordCommit(false, TimeUnit.MILLISECONDS.toNanos(1));
     }

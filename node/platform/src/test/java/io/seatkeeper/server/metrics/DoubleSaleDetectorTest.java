@@ -42,7 +42,7 @@ class DoubleSaleDetectorTest {
   }
 
   @Test
-  void shouldCountNothingWhenTheSameOrderIsToldAgain() {
+  void shouldCountNothingWhenTheSameOrderIsReportedAgain() {
     sell(3, "first");
     sell(3, "first");
 
@@ -68,7 +68,7 @@ class DoubleSaleDetectorTest {
   }
 
   @Test
-  void shouldNotAccuseAnybodyOfWhatItDidNotHear() {
+  void shouldCountNothingAcrossAStateReplacement() {
     sell(3, "first");
     detector.onReplaced(90);
 
@@ -78,7 +78,7 @@ class DoubleSaleDetectorTest {
   }
 
   @Test
-  void shouldNotMindAShardThatStillTellsWhatHappenedBeforeTheMove() {
+  void shouldIgnoreAShardThatStillReportsChangesFromBeforeTheMove() {
     Change before = change(EVENT, 3, Reason.BOOKED, "booked", "first");
     Change released = change(EVENT, 3, Reason.RELEASED, "free", "first");
     Change moved = new EventChanged(EVENT, ++version, EventFact.MOVED_HERE, "");
@@ -94,7 +94,7 @@ class DoubleSaleDetectorTest {
   }
 
   @Test
-  void shouldForgetADeletedEventButNotItsCount() {
+  void shouldEvictADeletedEventButKeepItsCount() {
     sell(3, "first");
     sell(3, "second");
 
@@ -105,7 +105,7 @@ class DoubleSaleDetectorTest {
   }
 
   @Test
-  void shouldRememberABoundedNumberOfEventsAndForgetTheIdlest() {
+  void shouldTrackABoundedNumberOfEventsAndEvictTheIdlest() {
     for (int event = 0; event <= DoubleSaleDetector.MAX_EVENTS; event++) {
       hear(change(event, 0, Reason.BOOKED, "booked", "first"));
     }

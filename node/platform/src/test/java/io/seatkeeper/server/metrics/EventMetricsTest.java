@@ -39,7 +39,7 @@ class EventMetricsTest {
   }
 
   @Test
-  void shouldCountWhoWasAskedToWaitForTheNodeAndForTheEventThatIsKnown() {
+  void shouldCountThrottledRequestsPerNodeAndPerKnownEvent() {
     eventMetrics.recordThrottled(2);
     eventMetrics.recordThrottled(EventMetrics.UNKNOWN);
 
@@ -61,7 +61,7 @@ class EventMetricsTest {
   }
 
   @Test
-  void shouldShowWhatIsStillToBeSoldToEverybody() {
+  void shouldShowThePlacesLeftForThePublic() {
     events = 52;
 
     assertThat(onSale("e1", "free")).isEqualTo(1);
@@ -126,7 +126,7 @@ class EventMetricsTest {
   }
 
   @Test
-  void shouldForgetEventsThatAreGone() {
+  void shouldEvictEventsThatAreGone() {
     hold(1, 1);
     hold(9, 5);
 

@@ -54,7 +54,7 @@ class EventRatesTest {
   }
 
   @Test
-  void shouldCountWhatWasHeldWhatEndedUnpaidAndWhoWasAskedToWait() {
+  void shouldCountHoldsUnpaidEndsAndThrottledRequests() {
     change(3, Reason.HELD, 4);
     change(3, Reason.EXPIRED, 2);
     change(3, Reason.RELEASED, 1);
@@ -73,7 +73,7 @@ class EventRatesTest {
   }
 
   @Test
-  void shouldTellHowLongAgoTheSaleWasOpenedOrPaused() {
+  void shouldReportHowLongAgoTheSaleWasOpenedOrPaused() {
     assertThat(rates.series(3).steadySeconds()).isEqualTo(600);
     sell(3, 1);
     assertThat(rates.series(3).steadySeconds()).isEqualTo(600);
@@ -88,14 +88,14 @@ class EventRatesTest {
   }
 
   @Test
-  void shouldLeaveOutTheSecondThatGoesOn() {
+  void shouldLeaveOutTheCurrentSecond() {
     rates.recordAttempt(3, false);
 
     assertThat(rates.series(3).attempts()).containsOnly(0);
   }
 
   @Test
-  void shouldForgetAfterTenMinutes() {
+  void shouldEvictSamplesAfterTenMinutes() {
     rates.recordAttempt(3, false);
     passSeconds(600);
     assertThat(rates.series(3).attempts().getFirst()).isEqualTo(1);
@@ -111,7 +111,7 @@ class EventRatesTest {
   }
 
   @Test
-  void shouldTellEventsApart() {
+  void shouldCountEachEventSeparately() {
     rates.recordAttempt(3, false);
     passSeconds(1);
 
@@ -119,7 +119,7 @@ class EventRatesTest {
   }
 
   @Test
-  void shouldForgetTheEventThatWasIdleLongest() {
+  void shouldEvictTheLongestIdleEvent() {
     rates.recordAttempt(0, false);
     passSeconds(1);
     for (int event = 1; event <= EventRates.MAX_EVENTS; event++) {

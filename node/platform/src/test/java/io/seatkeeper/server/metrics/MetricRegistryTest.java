@@ -10,7 +10,7 @@ class MetricRegistryTest {
   private static final int SHOW = 7;
 
   @Test
-  void shouldRememberNothingOfKeysThatNoEventHas() {
+  void shouldStoreNothingForUnknownEventKeys() {
     try (MetricRegistry metricRegistry = new MetricRegistry(TimeSource.SYSTEM)) {
       metricRegistry.setEventLookup(key -> key.equals("show") ? SHOW : EventMetrics.UNKNOWN);
 

@@ -11,7 +11,7 @@ class PublicSaleInventoryTest {
   }
 
   @Test
-  void shouldTellManyHeldSeatsFromTheLastBasketsOfAGoodSale() {
+  void shouldDistinguishManyHeldSeatsFromTheLastBasketsOfASale() {
     assertThat(new PublicSaleInventory(0, 19_000).hasSignificantStock(1_000)).isTrue();
     assertThat(new PublicSaleInventory(0, 40).hasSignificantStock(19_960)).isFalse();
   }

@@ -44,7 +44,7 @@ class SaleStallDetectorTest {
   }
 
   @Test
-  void shouldTellThatPeopleHoldAndNobodyBuys() {
+  void shouldDetectHoldsWithoutPurchases() {
     change(Reason.BOOKED, 1);
     pass(1);
 
@@ -58,7 +58,7 @@ class SaleStallDetectorTest {
   }
 
   @Test
-  void shouldBeOverWhenSomethingIsSold() {
+  void shouldClearTheStallWhenSomethingIsSold() {
     each(70, Reason.HELD, 50);
     assertThat(standstill()).isEqualTo(70);
 
@@ -68,7 +68,7 @@ class SaleStallDetectorTest {
   }
 
   @Test
-  void shouldBeOverWhenNobodyAsksAnyMore() {
+  void shouldClearTheStallWhenRequestsStop() {
     each(70, Reason.HELD, 50);
 
     pass(SaleStallDetector.MAX_GAP_SECONDS + 1);
@@ -102,7 +102,7 @@ class SaleStallDetectorTest {
   }
 
   @Test
-  void shouldNotTakeASlowSaleForOneThatStands() {
+  void shouldNotMistakeASlowSaleForAStall() {
     change(Reason.BOOKED, 1);
     pass(1);
 
@@ -112,7 +112,7 @@ class SaleStallDetectorTest {
   }
 
   @Test
-  void shouldCountThoseWhoAreRefusedOrAskedToWait() {
+  void shouldCountRejectedAndThrottledRequests() {
     for (int second = 0; second < 60; second++) {
       rates.recordAttempt(EVENT, true);
       rates.recordThrottled(EVENT);

@@ -71,13 +71,13 @@ class WaitingRoomMetricsTest {
   }
 
   @Test
-  void shouldPutAnEventThatIsCalledLikeTheRestAmongThem() {
+  void shouldCountAnEventNamedLikeTheRestAmongTheRest() {
     assertThat(show("people", room("other", 7, DUE), room("show", 3, DUE)))
         .isEqualTo(Map.of("other", 7.0, "show", 3.0));
   }
 
   @Test
-  void shouldCountTheSecondsSinceTheDoorMoved() {
+  void shouldCountTheSecondsSinceAdmissionAdvanced() {
     Progress moved = new Progress(true, 11, 20, true, DRAW_MILLIS);
 
     assertThat(List.of(still(0, DUE), still(40, DUE), still(30, DUE), still(5, moved)))
@@ -86,7 +86,7 @@ class WaitingRoomMetricsTest {
   }
 
   @Test
-  void shouldNotCountWhileTheDoorNeedNotMove() {
+  void shouldNotCountWhileAdmissionNeedNotAdvance() {
     Progress idle = new Progress(false, 10, 20, true, DRAW_MILLIS);
     still(0, DUE);
 
@@ -95,7 +95,7 @@ class WaitingRoomMetricsTest {
   }
 
   @Test
-  void shouldGiveTheDrawItsTimeBeforeTheDoorIsSaidToStandStill() {
+  void shouldAllowTimeForTheDrawBeforeReportingAStall() {
     Progress drawing = new Progress(true, 0, 0, false, DRAW_MILLIS);
     still(0, drawing);
 

@@ -45,7 +45,7 @@ class BackgroundBudgetTest {
   }
 
   @Test
-  void shouldNotTakeAFewLongWaitsForARush() {
+  void shouldNotMistakeAFewLongWaitsForARush() {
     budget.recordWait(BackgroundBudget.RUSH_WAITING - 1, Duration.ofDays(1).toNanos());
 
     assertThat(mail.isLimited()).isFalse();

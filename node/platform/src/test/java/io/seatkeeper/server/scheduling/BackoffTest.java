@@ -16,13 +16,13 @@ class BackoffTest {
   }
 
   @Test
-  void shouldForgetAfterALongRun() {
+  void shouldResetAfterALongRun() {
     assertThat(BACKOFF.isStableRun(19_999)).isFalse();
     assertThat(BACKOFF.isStableRun(20_000)).isTrue();
   }
 
   @Test
-  void shouldKeepANodeAwayForAsLongAsIsAsked() {
+  void shouldPauseAtLeastAsLongAsRequested() {
     assertThat(Backoff.atLeast(0)).isEqualTo(Backoff.NODE);
     assertThat(Backoff.atLeast(30_000).pauseMillis(0)).isEqualTo(30_000);
     assertThat(Backoff.atLeast(30_000).pauseMillis(5)).isEqualTo(30_000);

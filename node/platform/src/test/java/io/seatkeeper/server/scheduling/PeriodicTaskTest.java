@@ -12,7 +12,7 @@ final class PeriodicTaskTest {
   private static final String NAME = "work without a pause";
 
   @Test
-  void shouldEndWorkThatHasNoPause() throws Exception {
+  void shouldStopATaskWithoutAPauseOnClose() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     ScheduledTask upkeep =
         PeriodicTask.every(new Scheduler(TimeSource.SYSTEM), 0, NAME, begun::countDown);

@@ -38,7 +38,7 @@ class CollectorStatusLogTest {
   }
 
   @Test
-  void shouldSayOnceThatTheCollectorIsAwayAndOnceThatItIsBack() {
+  void shouldLogOnceWhenTheCollectorIsDownAndOnceWhenItIsBack() {
     Answering collector = new Answering();
     try (CapturedLog log = new CapturedLog();
         CollectorStatusLog collectorStatusLog =

@@ -55,7 +55,7 @@ class LogEncoderTest {
   }
 
   @Test
-  void shouldWriteTextWhereNothingElseIsSaid() {
+  void shouldWriteTextByDefault() {
     assertThat(encoded("text", event("hello", null, Map.of()))).isEqualTo("WARN hello\n");
   }
 

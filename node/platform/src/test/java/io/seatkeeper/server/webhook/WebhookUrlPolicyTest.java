@@ -32,7 +32,7 @@ class WebhookUrlPolicyTest {
         "64:ff9b::a00:1",
         "2002:a00:1::"
       })
-  void shouldKeepOutOfTheOwnNetwork(String address) {
+  void shouldRejectInternalAddresses(String address) {
     assertThatThrownBy(
             () -> WebhookUrlPolicy.PUBLIC.requireAllowed(SECURE, InetAddress.ofLiteral(address)))
         .hasMessageContaining("own network");
@@ -40,7 +40,7 @@ class WebhookUrlPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"203.0.113.7", "2001:db8::7"})
-  void shouldGoToTheInternetByHttpsOnly(String address) {
+  void shouldAllowPublicAddressesOverHttpsOnly(String address) {
     InetAddress outside = InetAddress.ofLiteral(address);
 
     assertThatCode(() -> WebhookUrlPolicy.PUBLIC.requireAllowed(SECURE, outside))
@@ -53,7 +53,7 @@ class WebhookUrlPolicyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Shop.Example", "10.0.0.0/8", "10.1.2.3"})
-  void shouldGoWhereTheConfigurationSays(String named) {
+  void shouldAllowConfiguredDestinations(String named) {
     assertThatCode(
             () ->
                 WebhookUrlPolicy.allowingHosts(List.of(named))
@@ -72,7 +72,7 @@ class WebhookUrlPolicyTest {
         "https://a b",
         "https://shop.example:99999"
       })
-  void shouldSayHowAnAddressIsWritten(String typed) {
+  void shouldExplainTheFormatOfAnAddress(String typed) {
     assertThatThrownBy(() -> WebhookUrlPolicy.parseUrl(typed))
         .hasMessageContaining("such as https://");
   }

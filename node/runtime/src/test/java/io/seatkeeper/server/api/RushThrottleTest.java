@@ -81,7 +81,7 @@ class RushThrottleTest {
   }
 
   @Test
-  void shouldThrottleWhileACrowdAsksForATakenSeat(@TempDir Path directory) {
+  void shouldThrottleWhileACrowdRequestsATakenSeat(@TempDir Path directory) {
     try (TestServer server = TestServer.start(directory);
         ExecutorService crowd = Executors.newVirtualThreadPerTaskExecutor()) {
       TestShop shop = TestShop.open(server, "gala");

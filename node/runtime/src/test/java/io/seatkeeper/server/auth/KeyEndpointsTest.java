@@ -73,7 +73,7 @@ class KeyEndpointsTest {
   }
 
   @Test
-  void shouldTellTheSameKeyWhenAskedAgain() {
+  void shouldReturnTheSameKeyForARepeatedRequest() {
     Map<String, String> asked = TestServer.freshKey();
     String body = "{\"name\":\"twice\"}";
 
@@ -110,7 +110,7 @@ class KeyEndpointsTest {
   }
 
   @Test
-  void shouldTakeSignaturesOfEveryValidKeyAndNoOther() {
+  void shouldAcceptSignaturesOfEveryValidKeyAndNoOther() {
     String key = add("signer");
     String body =
         "{\"buyer\":\"anna-7\",\"buyerSignature\":\"%s\"}"
@@ -142,7 +142,7 @@ class KeyEndpointsTest {
   }
 
   @Test
-  void shouldSayWhichKeysThereAreAndWhichWasShown() {
+  void shouldListKeysAndMarkTheCurrentOne() {
     String key = add("listed");
 
     String listed = server.send("GET", KEYS, key, null, Map.of()).body();
@@ -155,7 +155,7 @@ class KeyEndpointsTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoKindOfKey() {
+  void shouldRejectAnUnknownKindOfKey() {
     Response refused = server.post(KEYS, "{\"name\":\"odd\",\"kind\":\"both\"}");
 
     assertThat(refused.code()).isEqualTo("VALUE_INVALID");
@@ -163,7 +163,7 @@ class KeyEndpointsTest {
   }
 
   @Test
-  void shouldLetWhoeverRunsTheNodeInWhileItRuns() throws IOException {
+  void shouldAcceptTheOperatorKeyOnlyWhileItsNodeRuns() throws IOException {
     Path data = directory.resolve("operated");
     OperatorKey key;
     try (TestServer node = TestServer.start(data)) {

@@ -49,19 +49,19 @@ class KeyRolesTest {
 
   @ParameterizedTest
   @CsvSource({"owner,200", "box-office,200", "reader,200", "door,403"})
-  void shouldShowOrders(String role, int status) {
+  void shouldShowOrdersOnlyToPermittedRoles(String role, int status) {
     assertThat(ask(role, "GET", "/v1/events/show/orders", "").status()).isEqualTo(status);
   }
 
   @ParameterizedTest
   @CsvSource({"owner,200", "box-office,200", "reader,403", "door,403"})
-  void shouldShowCodes(String role, int status) {
+  void shouldShowCodesOnlyToPermittedRoles(String role, int status) {
     assertThat(ask(role, "GET", "/v1/events/show/codes", "").status()).isEqualTo(status);
   }
 
   @ParameterizedTest
   @CsvSource({"box-office,201", "reader,403", "door,403"})
-  void shouldSell(String role, int status) {
+  void shouldLetOnlyPermittedRolesSell(String role, int status) {
     String booking = "{\"order\":\"%s\",\"objects\":[\"Stalls-A-1\"]}".formatted("counter-" + role);
 
     assertThat(ask(role, "POST", "/v1/events/show/bookings", booking).status()).isEqualTo(status);
@@ -69,14 +69,14 @@ class KeyRolesTest {
 
   @ParameterizedTest
   @CsvSource({"owner,200", "box-office,403", "reader,403", "door,403"})
-  void shouldSetPrices(String role, int status) {
+  void shouldLetOnlyPermittedRolesSetPrices(String role, int status) {
     Response answer = ask(role, "PUT", "/v1/events/show/prices", PRICES);
 
     assertThat(answer.status()).as(answer.body()).isEqualTo(status);
   }
 
   @Test
-  void shouldSayWhatAKeyIsFor() {
+  void shouldReportTheRoleOfAKey() {
     assertThat(ask("box-office", "DELETE", "/v1/keys/public", "").code())
         .isEqualTo("ROLE_TOO_SMALL");
     assertThat(server.get("/v1/keys").body())

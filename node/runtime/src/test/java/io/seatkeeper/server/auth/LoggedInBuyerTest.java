@@ -86,7 +86,7 @@ class LoggedInBuyerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "/tickets", "/receipt", "/buyer"})
-  void shouldSeeByAnOrdersKeyWhatItsBuyerSees(String what) {
+  void shouldGetTheBuyersViewWithAnOrdersKey(String what) {
     Response buyer = succeeded(ask(Map.of(), "GET", ofOrder(what)));
 
     assertThat(ask(owner, "GET", ofOrder(what)).body()).isEqualTo(buyer.body());
@@ -106,7 +106,7 @@ class LoggedInBuyerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/prices", "/objects/Stalls-A-2", "/payment-ways"})
-  void shouldSeeWhatEverybodySeesThoughTheOwnKeyIsForOtherThings(String what) {
+  void shouldGetThePublicViewDespiteARestrictedRole(String what) {
     Response everybody = succeeded(ask(Map.of(), "GET", shop.path(what)));
 
     assertThat(ask(door, "GET", shop.path(what)).body()).isEqualTo(everybody.body());
@@ -114,7 +114,7 @@ class LoggedInBuyerTest {
   }
 
   @Test
-  void shouldSeeNoOrderWithoutItsKeyWhenTheOwnOneIsForOtherThings() {
+  void shouldSeeNoOrderWithoutItsKeyInARestrictedRole() {
     String path = shop.path("/orders/" + order.order());
 
     assertThat(ask(owner, "GET", path).status()).isEqualTo(200);

@@ -93,14 +93,14 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldKeepTheCookieToEncryptedConnectionsBehindAProxyThatHasThem() {
+  void shouldMarkTheCookieSecureBehindATlsProxy() {
     Response begun = logIn(server, server.secretKey(), Map.of("X-Forwarded-Proto", "https"));
 
     assertThat(begun.header("set-cookie")).endsWith("; HttpOnly; SameSite=Strict; Secure");
   }
 
   @Test
-  void shouldDoWithTheCookieWhatTheSecretKeyMay() {
+  void shouldGiveTheCookieTheRightsOfTheSecretKey() {
     Browser browser = Browser.loggedInAt(server);
 
     assertThat(browser.read(REPORT).status()).isEqualTo(200);
@@ -115,7 +115,7 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldSayWhoIsLoggedIn() {
+  void shouldReportTheLoggedInUser() {
     Browser browser = Browser.loggedInAt(server);
 
     assertThat(browser.read(SESSION).json())
@@ -153,7 +153,7 @@ class SessionEndpointsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"cross-site", "same-site"})
-  void shouldRefuseWhatTheBrowserSaysComesFromElsewhere(String site) {
+  void shouldRejectARequestThatTheBrowserMarksAsCrossSite(String site) {
     Browser browser = Browser.loggedInAt(server);
 
     assertRefused(
@@ -163,7 +163,7 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldShowAnotherSitesPageOnlyWhatEverybodyMaySee() {
+  void shouldShowAnotherSitesPageOnlyPublicData() {
     Browser browser = Browser.loggedInAt(server);
 
     Response seen =
@@ -174,7 +174,7 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldRefuseASessionThatIsNone() {
+  void shouldRejectAnInvalidSession() {
     Map<String, String> forged = Map.of("Cookie", "seatkeeper-session=" + "A".repeat(119));
 
     assertRefused(server.send("GET", REPORT, null, null, forged), ProblemCode.SESSION_UNKNOWN);
@@ -183,7 +183,7 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldLetAKeyGoBeforeTheCookie() {
+  void shouldPreferAKeyToTheCookie() {
     Browser browser = Browser.loggedInAt(server);
 
     Response refused = server.send("GET", REPORT, server.publicKey(), null, browser.headers());
@@ -192,7 +192,7 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldShowTheEventsPageToWhoIsLoggedIn() {
+  void shouldShowTheEventsPageToALoggedInUser() {
     Browser browser = Browser.loggedInAt(server);
 
     Response kept = server.send("POST", "/v1/events/show/kept", null, "{}", browser.headers());
@@ -225,7 +225,7 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldTakeNoPublicKey() {
+  void shouldRejectAPublicKey() {
     assertRefused(logIn(server, server.publicKey(), Map.of()), ProblemCode.SECRET_KEY_NEEDED);
   }
 
@@ -244,7 +244,7 @@ class SessionEndpointsTest {
   }
 
   @Test
-  void shouldBoundTheWrongKeysOfAnAddress() {
+  void shouldRateLimitWrongKeysPerAddress() {
     try (TestServer node = TestServer.start(directory.resolve("tried"))) {
       for (int attempt = 0; attempt < FailedAttemptLimiter.MAX_FAILURES; attempt++) {
         assertRefused(logIn(node, "sk_test_" + "x".repeat(32), Map.of()), ProblemCode.KEY_UNKNOWN);
@@ -259,7 +259,7 @@ class SessionEndpointsTest {
 
   @Test
   @Tag("integration")
-  void shouldBeKnownToAnotherNodeOfTheCluster() throws IOException {
+  void shouldBeValidOnAnotherNodeOfTheCluster() throws IOException {
     try (MovingNode first = new MovingNode(directory.resolve("n1"))) {
       first.server().createEvent("show");
       Browser browser = Browser.loggedInAt(first.server());

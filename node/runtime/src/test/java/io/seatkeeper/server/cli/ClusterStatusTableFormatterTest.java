@@ -104,7 +104,7 @@ class ClusterStatusTableFormatterTest {
   }
 
   @Test
-  void shouldShowALeaderThatIsTooBusyToAnswer() {
+  void shouldShowALeaderThatIsTooBusyToRespond() {
     ObservedCluster cluster =
         seen(
             knowing("n3", true, 900),
@@ -118,7 +118,7 @@ class ClusterStatusTableFormatterTest {
   }
 
   @Test
-  void shouldNotTakeALostNodeForTheLeaderThatItWas() {
+  void shouldNotShowALostNodeAsTheLeader() {
     ObservedCluster cluster =
         seen(
             knowing("n3", false, 42_000),
@@ -135,7 +135,7 @@ class ClusterStatusTableFormatterTest {
   }
 
   @Test
-  void shouldSayWhoVotesByTheLogAndWhatCanBeLost() {
+  void shouldShowVotersAndFaultTolerancePerLog() {
     List<PeerStatus.Peer> members =
         Stream.concat(THREE.stream(), Stream.of(new PeerStatus.Peer("n4", "n4:1", false))).toList();
     ObservedCluster cluster =
@@ -167,7 +167,7 @@ class ClusterStatusTableFormatterTest {
   }
 
   @Test
-  void shouldShowTheLogsAlsoWhereANodeThatStartsAnswersFirst() {
+  void shouldShowTheLogsEvenIfAStartingNodeRespondsFirst() {
     ObservedCluster cluster =
         seen(
             null,

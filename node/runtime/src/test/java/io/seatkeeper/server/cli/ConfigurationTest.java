@@ -54,7 +54,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldTakeStripesRateLimit() throws IOException {
+  void shouldReadStripesRateLimit() throws IOException {
     Path keys =
         Files.writeString(folder.resolve("keys"), "secret: sk_test_a\npublishable: pk_test_b");
     Path file = file("payments: {stripe-keys: '%s', stripe-rate-limit: 500}".formatted(keys));
@@ -73,7 +73,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldTakeTheAddressOfAnAlertmanager() throws IOException {
+  void shouldReadTheAddressOfAnAlertmanager() throws IOException {
     Configuration configuration =
         Configuration.read(file("monitoring:\n  alertmanager: https://alerts.example/am/\n"));
 
@@ -93,7 +93,7 @@ class ConfigurationTest {
         "http://alerts?x=1",
         "'http://a b'"
       })
-  void shouldRefuseAnAlertmanagerThatIsNoWebAddress(String address) throws IOException {
+  void shouldRejectAnInvalidAlertmanagerUrl(String address) throws IOException {
     Path file = file("monitoring:\n  alertmanager: " + address + "\n");
 
     assertThatExceptionOfType(CommandException.class)
@@ -119,7 +119,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldTakeTheCertificateForBrowsers() throws IOException {
+  void shouldReadTheCertificateForBrowsers() throws IOException {
     Configuration configuration =
         Configuration.read(file("http:\n  tls: {certificate: a.pem, key: a.key}\n"));
 
@@ -128,7 +128,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldMissTheKeyOfTheCertificateForBrowsers() throws IOException {
+  void shouldRequireTheKeyOfTheCertificateForBrowsers() throws IOException {
     Path file = file("http:\n  tls: {certificate: a.pem}\n");
 
     assertThatExceptionOfType(CommandException.class)
@@ -137,7 +137,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldTakeWhatTheFileSays() throws IOException {
+  void shouldReadSettingsFromTheFile() throws IOException {
     Configuration configuration =
         Configuration.read(
             file(
@@ -188,7 +188,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldCountByAddressAloneWhereAFileSaysHowOften() throws IOException {
+  void shouldLimitByAddressOnlyWhenOnlyAnAddressRateIsSet() throws IOException {
     RateLimits written =
         Configuration.read(file("http:\n  live-address-requests: 30\n  live-address-burst: 100\n"))
             .limits();
@@ -229,7 +229,7 @@ class ConfigurationTest {
         "null",
         "*"
       })
-  void shouldRefuseWhatIsNoOrigin(String origin) throws IOException {
+  void shouldRejectAnInvalidOrigin(String origin) throws IOException {
     Path file = file("http:\n  allowed-origins: [\"https://other.example\", \"" + origin + "\"]\n");
 
     assertThatExceptionOfType(CommandException.class)
@@ -239,7 +239,7 @@ class ConfigurationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"proxy.example", "10.0.0.0/33", "10.0.0.1/", "::1/129", "10.0.0"})
-  void shouldRefuseWhatIsNoProxysAddress(String proxy) throws IOException {
+  void shouldRejectAnInvalidProxyAddress(String proxy) throws IOException {
     Path file = file("http:\n  trusted-proxies: [\"10.0.0.1\", \"" + proxy + "\"]\n");
 
     assertThatExceptionOfType(CommandException.class)
@@ -248,7 +248,7 @@ class ConfigurationTest {
   }
 
   @Test
-  void shouldRefuseAWorkspaceThatCannotBeFounded() throws IOException {
+  void shouldRejectAnInvalidWorkspace() throws IOException {
     Path file = file("workspace:\n  name: Main Hall\n");
 
     assertThatExceptionOfType(CommandException.class)

@@ -19,12 +19,12 @@ class HomeFolderTest {
     "/srv/~/data, /srv/~/data",
     "~backup/data, ~backup/data"
   })
-  void shouldStandForTheHomeFolderAtTheBeginning(String written, String path) {
+  void shouldExpandALeadingTilde(String written, String path) {
     assertThat(HomeFolder.expand(written, "/home/ada")).isEqualTo(Path.of(path));
   }
 
   @Test
-  void shouldFindWhatAnEarlierBuildMadeInAFolderOfThatName(@TempDir Path home) throws IOException {
+  void shouldFindDataOfAnEarlierBuildInALiteralTildeFolder(@TempDir Path home) throws IOException {
     Path made = Path.of("~");
     Path data = Files.createDirectories(made.resolve("data-of-an-earlier-build"));
     try {
@@ -36,7 +36,7 @@ class HomeFolderTest {
   }
 
   @Test
-  void shouldBeKnownToTheConfiguration(@TempDir Path folder) throws IOException {
+  void shouldBeExpandedInTheConfiguration(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("node.yaml"), "data: ~/seats\n");
 
     assertThat(Configuration.read(file).node().dataDirectory())

@@ -32,7 +32,7 @@ class LocalNodeTest {
   }
 
   @Test
-  void shouldWriteWhatANodeReads() throws IOException {
+  void shouldWriteAConfigurationThatANodeReads() throws IOException {
     List<LocalNode> nodes =
         List.of(
             new LocalNode("n1", folder.resolve("n1"), 8081, 7101),

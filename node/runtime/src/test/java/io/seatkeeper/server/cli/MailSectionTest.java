@@ -28,7 +28,7 @@ class MailSectionTest {
   }
 
   @Test
-  void shouldTakeTheSectionThatTheDocumentShows() throws IOException {
+  void shouldAcceptTheDocumentedSection() throws IOException {
     Path password = Files.writeString(folder.resolve("mail.password"), "s3cret word\n");
     String section =
         Files.readString(DOCUMENT)
@@ -94,7 +94,7 @@ class MailSectionTest {
         "host: m, from: a@example.org, user: a, password-file: /a, token-file: /b, pages:"
             + " 'https://t.example' | set only one",
       })
-  void shouldSayWhatIsWrong(String settings, String words) throws IOException {
+  void shouldReportInvalidSettings(String settings, String words) throws IOException {
     Path file = Files.writeString(folder.resolve("n1.yaml"), "mail: {" + settings + "}\n");
 
     assertThatExceptionOfType(CommandException.class)

@@ -9,14 +9,14 @@ class NodeProcessTest {
   private static final String WHY = "ERROR The node stops (disk): No space left on device.";
 
   @Test
-  void shouldTellWhyANodeEndsItselfWhateverItSaysAfterThat() {
+  void shouldReportANodesExitReasonDespiteLaterOutput() {
     List<String> log = List.of("ready", WHY, "503", "503", "503", "503", "503", "503");
 
     assertThat(NodeProcess.summariseLog(log)).isEqualTo(WHY);
   }
 
   @Test
-  void shouldTellTheLastLinesOfWhoDoesNotSayWhyItEnds() {
+  void shouldReportTheLastLinesWhenNoExitReasonIsGiven() {
     List<String> log = List.of("1", "2", "3", "4", "5", "6");
 
     assertThat(NodeProcess.summariseLog(log)).isEqualTo("2 3 4 5 6");

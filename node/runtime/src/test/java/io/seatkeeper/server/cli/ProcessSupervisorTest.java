@@ -22,7 +22,7 @@ class ProcessSupervisorTest {
   private final List<FakeChild> children = new CopyOnWriteArrayList<>();
 
   @Test
-  void shouldStartAgainWhatEnds() {
+  void shouldRestartAProcessThatExits() {
     try (ProcessSupervisor supervisor = ProcessSupervisor.start("x", this::launch, QUICK)) {
       awaitRunning(supervisor, 1);
       children.getFirst().end();
@@ -38,7 +38,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldGoOnTryingWhatDoesNotStart() {
+  void shouldKeepRetryingAProcessThatFailsToStart() {
     AtomicInteger tries = new AtomicInteger();
     ProcessSupervisor.Launcher launcher =
         () -> {
@@ -71,7 +71,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldNotStartWhatIsHeldUntilItIsResumed() {
+  void shouldNotStartAHeldProcessUntilItIsResumed() {
     try (ProcessSupervisor supervisor = ProcessSupervisor.start("x", this::launch, QUICK)) {
       awaitRunning(supervisor, 1);
       assertThat(supervisor.killAndHold()).isEqualTo(1);
@@ -85,7 +85,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldStartAtOnceWhatIsResumed() {
+  void shouldStartAResumedProcessAtOnce() {
     Backoff slow = new Backoff(60_000, 60_000, 60_000);
     try (ProcessSupervisor supervisor = ProcessSupervisor.start("x", this::launch, slow)) {
       awaitRunning(supervisor, 1);
@@ -99,7 +99,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldStartAnewAtOnceWhatIsRestarted() {
+  void shouldRestartAtOnceOnRequest() {
     try (ProcessSupervisor supervisor = ProcessSupervisor.start("x", this::launch, NEVER)) {
       awaitRunning(supervisor, 1);
 
@@ -111,7 +111,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldGiveUpAStartThatIsUnderWayToStartAnew() {
+  void shouldAbortAStartInProgressOnRestart() {
     AtomicInteger tries = new AtomicInteger();
     ProcessSupervisor.Launcher launcher =
         () -> {
@@ -130,7 +130,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldStartAnewWhatWaitsAfterItDidNotStart() {
+  void shouldRestartAProcessThatIsBackingOff() {
     AtomicInteger tries = new AtomicInteger();
     ProcessSupervisor.Launcher launcher =
         () -> {
@@ -149,7 +149,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldEndInOrderAndStartNothingAfterwards() {
+  void shouldStopGracefullyAndStartNothingAfterwards() {
     ProcessSupervisor supervisor = ProcessSupervisor.start("x", this::launch, QUICK);
     awaitRunning(supervisor, 1);
 
@@ -162,7 +162,7 @@ class ProcessSupervisorTest {
   }
 
   @Test
-  void shouldGiveUpAStartThatIsUnderWay() {
+  void shouldAbortAStartInProgress() {
     CountDownLatch starting = new CountDownLatch(1);
     AtomicBoolean gaveUp = new AtomicBoolean();
     ProcessSupervisor supervisor =

@@ -33,19 +33,19 @@ final class ServePortsTest {
   }
 
   @Test
-  void shouldSayThatThePortForBuyersIsInUse() throws IOException {
+  void shouldReportThatThePortForBuyersIsInUse() throws IOException {
     assertThat(refusal(taken.getAddress().getPort(), FreePort.any(), 0))
         .contains("the port is in use", "'host' or 'port'");
   }
 
   @Test
-  void shouldSayThatThePortForNodesIsInUse() throws IOException {
+  void shouldReportThatThePortForNodesIsInUse() throws IOException {
     assertThat(refusal(0, taken.getAddress().getPort(), 0))
         .contains("the port is in use", "'cluster.address'");
   }
 
   @Test
-  void shouldSayThatThePortForGatewaysIsInUse() throws IOException {
+  void shouldReportThatThePortForGatewaysIsInUse() throws IOException {
     assertThat(refusal(0, FreePort.any(), taken.getAddress().getPort()))
         .contains("the port is in use", "'cluster.gateway-port'");
   }

@@ -57,7 +57,7 @@ class SignedDrillTest {
   }
 
   @Test
-  void shouldSayThatTheEndIsNotSignedIfTheSignaturesAreABatchBehind() throws Exception {
+  void shouldReportThatTheEndIsNotSignedIfTheSignaturesAreABatchBehind() throws Exception {
     Path signatures = backUpSeveralBatches();
     List<String> lines = Files.readAllLines(signatures);
     Files.write(signatures, lines.subList(0, lines.size() - 1));
@@ -66,7 +66,7 @@ class SignedDrillTest {
   }
 
   @Test
-  void shouldSayHowToReachATimeInAnOmittedFolder() throws Exception {
+  void shouldExplainHowToReachATimeInAnOmittedFolder() throws Exception {
     ContinuousBackup.start(server.server().node(), settings, "n1").close();
     backUpSeveralBatches();
 

@@ -25,7 +25,7 @@ class TimestampArgumentTest {
     "19:59, 2026-12-18T18:59:00Z",
     "20:01, 2026-12-17T19:01:00Z",
   })
-  void shouldReadWhatPeopleType(String text, Instant moment) {
+  void shouldParseTypedTimestamps(String text, Instant moment) {
     assertThat(TimestampArgument.parse(text, PARIS, NOW)).isEqualTo(moment);
   }
 
@@ -38,14 +38,14 @@ class TimestampArgumentTest {
     "2026-03-29 02:30, went forward",
     "2026-10-25 02:30, occurred twice; add +02:00 or +01:00 after it",
   })
-  void shouldRefuseWhatIsNoMomentOrTwo(String text, String why) {
+  void shouldRejectAnInvalidOrAmbiguousTimestamp(String text, String why) {
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> TimestampArgument.parse(text, PARIS, NOW))
         .withMessageContaining(why);
   }
 
   @Test
-  void shouldShowAMomentInBothZones() {
+  void shouldShowATimestampInBothZones() {
     assertThat(TimestampArgument.format(Instant.parse("2026-07-01T10:00:00Z"), PARIS))
         .isEqualTo("2026-07-01 12:00:00.000 +02:00 (2026-07-01T10:00:00Z)");
   }

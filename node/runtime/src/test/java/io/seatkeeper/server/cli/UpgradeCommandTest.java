@@ -20,7 +20,7 @@ class UpgradeCommandTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldSwitchToWhatEveryNodeKnows() {
+  void shouldSwitchToTheVersionThatEveryNodeSupports() {
     assertThat(
             FeatureVersionCommand.maxCommonVersion(
                 List.of(node("n1", 3), node("n2", 2), node("n3", 4))))
@@ -28,7 +28,7 @@ class UpgradeCommandTest {
   }
 
   @Test
-  void shouldNotCallAnUpgradeUndoneWhoseSwitchIsRefused() throws IOException {
+  void shouldNotReportARollbackWhenOnlyTheSwitchIsRejected() throws IOException {
     try (ClusterSetup operator = unheard()) {
       assertThatExceptionOfType(CommandException.class)
           .isThrownBy(() -> UpgradeCommand.finishUpgrade(operator, true))

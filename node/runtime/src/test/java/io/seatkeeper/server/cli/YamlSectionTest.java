@@ -17,7 +17,7 @@ class YamlSectionTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldReadWhatIsSet() throws IOException {
+  void shouldReadConfiguredValues() throws IOException {
     YamlSection root = read("port: 9090\nhost: \"::1\"\ndata: some/where\nlog:\n  batch: 7\n");
 
     assertThat(root.number("port", 1, 0, 65_535)).isEqualTo(9090);
@@ -30,7 +30,7 @@ class YamlSectionTest {
   }
 
   @Test
-  void shouldGiveTheDefaultsOfWhatIsNotSet() throws IOException {
+  void shouldUseDefaultsForUnsetValues() throws IOException {
     for (YamlSection root :
         new YamlSection[] {read(""), read("# nothing\n"), YamlSection.empty()}) {
       assertThat(root.number("port", 8080, 0, 65_535)).isEqualTo(8080);
@@ -49,7 +49,7 @@ class YamlSectionTest {
         "\"po\\r\\nrt\": 1\n\"po\\r\\nrt\": 2",
         "port: [\n1"
       })
-  void shouldKeepAFaultOnOneLineWhateverIsInTheFile(String yaml) {
+  void shouldKeepAFaultOnOneLineForAnyFileContent(String yaml) {
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> readAll(yaml))
         .withMessageContaining("node.yaml")
@@ -62,7 +62,7 @@ class YamlSectionTest {
   }
 
   @Test
-  void shouldSayThatAFileIsNotInUtf8() throws IOException {
+  void shouldReportThatAFileIsNotInUtf8() throws IOException {
     Path file = Files.write(folder.resolve("node.yaml"), "# Süd\n".getBytes(ISO_8859_1));
 
     assertThatExceptionOfType(CommandException.class)
@@ -71,7 +71,7 @@ class YamlSectionTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoPath() throws IOException {
+  void shouldRejectAnInvalidPath() throws IOException {
     YamlSection root = read("port: 1\ndata: \"a\\0b\"\n");
 
     assertThatExceptionOfType(CommandException.class)

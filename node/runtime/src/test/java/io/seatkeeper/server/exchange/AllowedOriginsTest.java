@@ -95,7 +95,7 @@ class AllowedOriginsTest {
 
   /** A CDN that does not tell origins apart hands one asker's answer to all others. */
   @Test
-  void shouldAnswerALineAlikeWhoeverAsks() throws Exception {
+  void shouldServeTheLineAlikeToEveryOrigin() throws Exception {
     for (String origin : List.of(SHOP, STRANGER)) {
       HttpResponse<String> line = ask(listed, "GET", "/v1/events/gala/line", origin);
 
@@ -106,7 +106,7 @@ class AllowedOriginsTest {
   }
 
   @Test
-  void shouldKeepWhatNeedsTheSecretKeyFromOtherOrigins() throws Exception {
+  void shouldKeepSecretKeyRoutesFromOtherOrigins() throws Exception {
     assertThat(allowed(ask(open, "GET", "/v1/events", SHOP))).isEmpty();
     assertThat(
             ask(open, "OPTIONS", "/v1/charts", SHOP)

@@ -48,7 +48,7 @@ class IdempotencyCacheTest {
   }
 
   @Test
-  void shouldTakeAnotherBodyUnderTheSameKeyForANewRequest() {
+  void shouldTreatAnotherBodyUnderTheSameKeyAsANewRequest() {
     name("First", once);
 
     name("Second", once);
@@ -68,7 +68,7 @@ class IdempotencyCacheTest {
   }
 
   @Test
-  void shouldForgetResponsesAfterTheRetryWindow() {
+  void shouldEvictResponsesAfterTheRetryWindow() {
     name("First", once);
     name("Second", Map.of());
 
@@ -172,7 +172,7 @@ class IdempotencyCacheTest {
   }
 
   @Test
-  void shouldTellASeatsioClientThatItsRequestWasReplayed() {
+  void shouldMarkAReplayedResponseForASeatsioClient() {
     server.createEvent("imported");
     String path = "/seatsio/events/imported/actions/book";
     String seat = "{\"objects\":[\"Stalls-A-1\"]}";

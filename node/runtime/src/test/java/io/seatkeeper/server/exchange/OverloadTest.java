@@ -51,7 +51,7 @@ class OverloadTest {
   }
 
   @Test
-  void shouldRefuseAtOnceWhatTheQueueDoesNotTakeAndDoTheRestOnce() {
+  void shouldRejectQueueOverflowAtOnceAndExecuteTheRestOnce() {
     TestServer busy = stalled(HttpBounds.DEFAULT);
     List<CompletableFuture<Response>> asked =
         IntStream.range(0, CALLERS).mapToObj(caller -> change(busy, caller)).toList();
@@ -85,7 +85,7 @@ class OverloadTest {
         "/health/live",
         "/metrics"
       })
-  void shouldGoOnReadingWhileTheLogStandsStill(String path) {
+  void shouldKeepServingReadsWhileTheLogStalls(String path) {
     TestServer busy = stalled(HttpBounds.DEFAULT);
     List<CompletableFuture<Response>> asked =
         IntStream.range(0, CALLERS).mapToObj(caller -> change(busy, caller)).toList();
@@ -98,7 +98,7 @@ class OverloadTest {
   }
 
   @Test
-  void shouldRefuseMoreRequestsThanItKeepsInMind() {
+  void shouldRejectRequestsBeyondTheInProgressLimit() {
     HttpBounds few =
         new HttpBounds(
             4,

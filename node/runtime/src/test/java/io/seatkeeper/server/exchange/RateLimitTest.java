@@ -103,7 +103,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldLimitNobodyOnTestWhereNothingElseIsSaid() {
+  void shouldLimitNobodyInTestModeByDefault() {
     try (TestServer server = start(Mode.TEST, RateLimits.DEFAULT)) {
       AtomicInteger served = new AtomicInteger();
       Until.holds(
@@ -118,7 +118,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldLimitAHundredAtOnceOnLiveWhereNothingElseIsSaid() {
+  void shouldAllowABurstOfAHundredInLiveModeByDefault() {
     try (TestServer server = start(Mode.LIVE, RateLimits.DEFAULT)) {
       int passed = 0;
       while (passed < 2000
@@ -144,7 +144,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldTellBuyersBehindOneAddressApartByTheirConnections() throws Exception {
+  void shouldDistinguishBuyersBehindOneAddressByConnection() throws Exception {
     try (TestServer server = start(Mode.LIVE, ofBuyers(TrustedProxies.NONE));
         HttpClient other = HttpClient.newHttpClient()) {
       server.createEvent("show");
@@ -160,7 +160,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldTakeManyWebhooksOverOneConnection() {
+  void shouldAcceptManyWebhooksOverOneConnection() {
     try (TestServer server = start(Mode.LIVE, ofBuyers(TrustedProxies.NONE))) {
       for (int message = 0; message < 10 * BURST; message++) {
         assertThat(server.post("/v1/payments/webhook", "{}", null).code())
@@ -170,7 +170,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldTellBuyersBehindAProxyApartByThePortsItNames() {
+  void shouldDistinguishBuyersBehindAProxyByForwardedPort() {
     try (TestServer server =
         start(Mode.LIVE, ofBuyers(TrustedProxies.of(List.of("127.0.0.1", "::1"))))) {
       server.createEvent("show");
@@ -235,7 +235,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldCountWhoIsBehindATrustedProxy() {
+  void shouldCountClientsBehindATrustedProxy() {
     RateLimits limits =
         new RateLimits(
             Rate.UNLIMITED,
@@ -258,7 +258,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldHoldOnlyForBuyersWhomTheShopHasSignedWhereThatIsAsked() {
+  void shouldHoldOnlyForSignedBuyersWhenThatIsRequired() {
     RateLimits limits =
         new RateLimits(
             Rate.UNLIMITED,
@@ -281,7 +281,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldAdmitSoManyPurchasesAndFinishWhatWasBegun() {
+  void shouldLimitAdmittedPurchasesButFinishThoseInProgress() {
     RateLimits limits =
         new RateLimits(
             Rate.UNLIMITED,
@@ -316,7 +316,7 @@ class RateLimitTest {
   }
 
   @Test
-  void shouldNotBelieveAnAddressThatAnybodyNames() {
+  void shouldNotTrustAnAddressFromAnUntrustedCaller() {
     try (TestServer server = start(Mode.TEST, limits(Rate.UNLIMITED, FEW, Rate.UNLIMITED))) {
       server.createEvent("show");
       AtomicInteger names = new AtomicInteger();

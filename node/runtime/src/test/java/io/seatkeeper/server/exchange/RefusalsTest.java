@@ -148,7 +148,7 @@ class RefusalsTest {
 
   @ParameterizedTest
   @MethodSource({"wrongKeys", "wrongLines", "wrongHeaders", "wrongBodies"})
-  void shouldRefuse(Wrong wrong) {
+  void shouldRejectEachInvalidRequestWithItsProblemCode(Wrong wrong) {
     Response refused = wrong.request.get();
 
     assertProblem(refused, wrong.code);
@@ -191,7 +191,7 @@ class RefusalsTest {
   }
 
   @Test
-  void shouldRefuseAnExpectationItDoesNotKnow() throws IOException {
+  void shouldRejectAnUnknownExpectHeader() throws IOException {
     String answer =
         raw(
             "POST %s HTTP/1.1\r\nHost: node\r\nAuthorization: Bearer %s\r\nIdempotency-Key: e\r\n"
@@ -204,7 +204,7 @@ class RefusalsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {20_000, 300_000})
-  void shouldBeReadByEveryCallerWhoseHeadIsTooLarge(int headBytes) {
+  void shouldDeliverTheRejectionOfOversizedHeadersEveryTime(int headBytes) {
     Map<String, String> headers = new HashMap<>(TestServer.freshKey());
     headers.put("X-Large", "a".repeat(headBytes));
 
@@ -216,7 +216,7 @@ class RefusalsTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNotHttp() throws IOException {
+  void shouldRejectNonHttpInput() throws IOException {
     String answer = raw("GET /v1/events HTTP/1.1\r\nHo st: x\r\n\r\n");
 
     assertThat(answer)

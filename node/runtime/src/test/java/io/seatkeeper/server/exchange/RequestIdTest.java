@@ -38,7 +38,7 @@ class RequestIdTest {
   }
 
   @Test
-  void shouldGiveBackTheCallersOwn() {
+  void shouldEchoTheCallersRequestId() {
     Response answer = ask("/v1/events/show", "shop-7_Checkout");
 
     assertThat(answer.status()).isEqualTo(200);
@@ -46,7 +46,7 @@ class RequestIdTest {
   }
 
   @Test
-  void shouldMakeOneForEachRequestWithoutOne() {
+  void shouldGenerateAnIdForEachRequestWithoutOne() {
     Set<String> made = new HashSet<>();
     for (int request = 0; request < 10; request++) {
       String id = server.get("/v1/events/show").header("X-Request-Id");
@@ -58,7 +58,7 @@ class RequestIdTest {
   }
 
   @Test
-  void shouldSayItInProblems() {
+  void shouldIncludeTheIdInProblems() {
     Response answer = ask("/v1/events/none", "r-404");
 
     assertThat(answer.status()).isEqualTo(404);
@@ -77,12 +77,12 @@ class RequestIdTest {
         "sk_test_ABCDEFGHIJKLMNOPQRSTUVWXYZabcdef",
         "0123456789012345678901234567890123456789012345678"
       })
-  void shouldNotTakeWhatMayBeSomethingElse(String given) {
+  void shouldReplaceAnUnsafeRequestId(String given) {
     assertThat(ask("/v1/events/show", given).header("X-Request-Id")).matches(MADE);
   }
 
   @Test
-  void shouldTellOfFailedRequestsALineEachAndOfGoodOnesNothing(@TempDir Path other) {
+  void shouldLogOneLinePerFailedRequestAndNoneForSuccesses(@TempDir Path other) {
     ServerConfig patient =
         TestServer.config(other).withTelemetry(Telemetry.DEFAULT.withSlowRequestMillis(0));
     try (CapturedLog log = new CapturedLog();
@@ -110,7 +110,7 @@ class RequestIdTest {
   }
 
   @Test
-  void shouldNotTakeANodeThatIsNotReadyForAFailure(@TempDir Path other) {
+  void shouldNotLogANodeThatIsNotReadyAsAFailure(@TempDir Path other) {
     try (CapturedLog log = new CapturedLog();
         TestServer node = TestServer.start(other)) {
       node.createEvent("show");
@@ -127,7 +127,7 @@ class RequestIdTest {
   }
 
   @Test
-  void shouldTellOfMoreFailuresThanItMayByTheirNumber(@TempDir Path other) {
+  void shouldLogOnlyACountOfFailuresBeyondTheLimit(@TempDir Path other) {
     try (CapturedLog log = new CapturedLog();
         TestServer node = TestServer.start(other)) {
       node.createEvent("show");
@@ -152,7 +152,7 @@ class RequestIdTest {
   }
 
   @Test
-  void shouldTellOfSlowRequests(@TempDir Path other) {
+  void shouldLogSlowRequests(@TempDir Path other) {
     ServerConfig config =
         TestServer.config(other).withTelemetry(Telemetry.DEFAULT.withSlowRequestMillis(1));
     try (CapturedLog log = new CapturedLog();

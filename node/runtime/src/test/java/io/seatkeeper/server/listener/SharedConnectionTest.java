@@ -86,7 +86,7 @@ final class SharedConnectionTest {
   }
 
   @Test
-  void shouldNotWaitForTheRestOfWhatItHasAnswered() {
+  void shouldNotWaitForTheRestOfABodyAfterResponding() {
     try (SharedConnection connection = SharedConnection.secured(VERTX, port)) {
       AtomicLong read = connection.watch(MAP, key());
       AtomicBoolean ended = new AtomicBoolean();
@@ -103,7 +103,7 @@ final class SharedConnectionTest {
   }
 
   @Test
-  void shouldLetManyLeaveTheirMaps() {
+  void shouldKeepTheConnectionWhenManyMapFeedsAreCancelled() {
     try (SharedConnection connection = SharedConnection.secured(VERTX, port)) {
       AtomicLong read = connection.watch(MAP, key());
 

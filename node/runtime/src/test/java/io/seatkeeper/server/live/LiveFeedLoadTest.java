@@ -138,7 +138,7 @@ class LiveFeedLoadTest {
   }
 
   @Test
-  void shouldCloseOnWhoNeverReads() throws Exception {
+  void shouldDisconnectAWatcherThatNeverReads() throws Exception {
     LiveFeed feed = serve(new LiveFeedLimits(10, 1_000_000, 1, 10, 50, 100));
     FakeEvent large = shard.create(3, "large", 10_000);
     try (SseClient stuck = SseClient.open(port, "large", null)) {

@@ -20,7 +20,7 @@ final class MetricsAccessTest {
   @Started private TestServer server;
 
   @Test
-  void shouldAnswerOnlyDirectRequestsWithoutAKeyInTestMode() {
+  void shouldServeOnlyDirectRequestsWithoutAKeyInTestMode() {
     Map<String, String> proxied = Map.of("x-forwarded-for", "127.0.0.1");
 
     assertThat(status("/metrics", null)).isEqualTo(200);

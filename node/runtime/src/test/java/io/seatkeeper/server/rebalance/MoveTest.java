@@ -82,7 +82,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldKeepWhatIsHeldForAsLongAsWasLeft() throws InterruptedException {
+  void shouldKeepTheRemainingTimeOfHolds() throws InterruptedException {
     server.createEvent("ballet");
     String token = server.token();
     Response held =
@@ -123,7 +123,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldHideTheMoveFromWhoBuysMeanwhile() throws InterruptedException {
+  void shouldHideTheMoveFromConcurrentBuyers() throws InterruptedException {
     server.createEvent("concert");
     node.loseAfter(PlacementGroupMoveStep.FROZEN);
     CompletableFuture<Void> moving =
@@ -218,7 +218,7 @@ class MoveTest {
   }
 
   @Test
-  void shouldContinueTheTrailWhereTheEventIs() throws InterruptedException {
+  void shouldContinueTheAuditLogOnTheNewShard() throws InterruptedException {
     server.createEvent("trail");
     for (int seat = 1; seat <= 3; seat++) {
       assertThat(book("trail", "Stalls-A-" + seat, "trail-" + seat).status()).isEqualTo(201);
@@ -263,7 +263,7 @@ class MoveTest {
 
   @Test
   @Timeout(180)
-  void shouldShowAWholeMapToWhoWatchedBefore() throws IOException, InterruptedException {
+  void shouldSendAWholeMapToEarlierWatchers() throws IOException, InterruptedException {
     server.createEvent("watched");
     HttpClient client = HttpClient.newHttpClient();
     try {

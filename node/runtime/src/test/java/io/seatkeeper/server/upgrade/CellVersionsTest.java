@@ -39,7 +39,7 @@ class CellVersionsTest {
   }
 
   @Test
-  void shouldSayWhatRemainsToBeDone() {
+  void shouldReportTheRemainingSteps() {
     assertThat(us(25, OLD, NEW).describe(NEW, 25).getLast()).endsWith("Upgrade it.");
     assertThat(us(25, NEW, NEW).describe(NEW, 26).getLast()).contains("--switch");
     assertThat(us(26, NEW, NEW).describe(NEW, 26).getLast()).endsWith("feature version 26.");

@@ -19,7 +19,7 @@ class RequestCountsTest {
       """;
 
   @Test
-  void shouldCountWhatANodeAnsweredAndWhatItFailedOn() {
+  void shouldCountANodesResponsesAndFailures() {
     assertThat(RequestCounts.parse(METRICS)).isEqualTo(new RequestCounts(1.76E9, 16, 2));
   }
 

@@ -33,7 +33,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldGoBackWhenTheFirstNodeDoesNotBecomeReady() throws Exception {
+  void shouldRollBackWhenTheFirstNodeDoesNotBecomeReady() throws Exception {
     stage.neverReady = "n2 new";
 
     UpgradeReport report = upgrade();
@@ -46,7 +46,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldGoBackWhenTheFirstNodeFailsOnMoreRequestsThanItDidAndTheOthersDo() throws Exception {
+  void shouldRollBackWhenTheFirstNodeFailsMoreThanBeforeAndThanOthers() throws Exception {
     stage.failing = "n2 new";
 
     UpgradeReport report = upgrade();
@@ -57,14 +57,14 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldNotBlameTheBuildForWhatFailedBefore() throws Exception {
+  void shouldNotBlameTheBuildForEarlierFailures() throws Exception {
     stage.failing = "n2 old";
 
     assertThat(upgrade().result()).as("%s", said).isEqualTo(Result.UPGRADED);
   }
 
   @Test
-  void shouldGiveEveryNodeBackWhatItHadWhenALaterOneFails() throws Exception {
+  void shouldRollBackEveryNodeWhenALaterOneFails() throws Exception {
     stage.neverReady = "n3 new";
 
     UpgradeReport report = upgrade();
@@ -76,7 +76,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldSayThatItIsStuckWhenANodeDoesNotComeBackEither() throws Exception {
+  void shouldReportThatItIsStuckWhenANodeDoesNotComeBackEither() throws Exception {
     stage.neverReady = "n2";
 
     UpgradeReport report = upgrade();
@@ -97,7 +97,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldLeaveAloneWhoRunsTheBuildAlready() throws Exception {
+  void shouldSkipNodesThatAlreadyRunTheBuild() throws Exception {
     stage.install("n2", "new");
     stage.sleep(10_000);
     stage.done.clear();
@@ -107,7 +107,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldGoBackWhenANodeKeepsItsLeadership() throws Exception {
+  void shouldRollBackWhenANodeKeepsItsLeadership() throws Exception {
     stage.leader = "n3";
     stage.clings = true;
 
@@ -132,7 +132,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldGoBackWhereOnlyTheNodeItselfIsAmiss() throws Exception {
+  void shouldRollBackWhenOnlyTheUpgradedNodeIsUnhealthy() throws Exception {
     stage.ailing = "n2 new";
 
     UpgradeReport report = upgrade();
@@ -143,7 +143,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldHaveANodeThatWasNotStoppedTakeWorkAgain() throws Exception {
+  void shouldUndrainANodeThatWasNotStopped() throws Exception {
     stage.deaf = "n2 new";
 
     UpgradeReport report = upgrade();
@@ -155,7 +155,7 @@ class RollingUpgradeTest {
   }
 
   @Test
-  void shouldHaveANodeThatCannotGoBackTakeWorkAgain() throws Exception {
+  void shouldUndrainANodeThatCannotBeRolledBack() throws Exception {
     stage.failing = "n2 new";
     stage.deaf = "n2 old";
 

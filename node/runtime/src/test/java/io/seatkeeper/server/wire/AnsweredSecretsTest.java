@@ -132,7 +132,7 @@ class AnsweredSecretsTest {
   }
 
   @Test
-  void shouldShowAllToWhoLooksAfterOrders() {
+  void shouldShowAllToRolesThatManageOrders() {
     assertThat(readBy("box-office")).isEqualTo(secrets.keySet());
   }
 
@@ -145,7 +145,7 @@ class AnsweredSecretsTest {
   }
 
   @Test
-  void shouldShowAnOrderWholeToWhoHasItsKey() {
+  void shouldShowAWholeOrderGivenItsKey() {
     String reader = keyFor("reader");
     String path = "/v1/events/gala/orders/" + places.get("{order}");
     String shown = "/tickets?key=" + secrets.get(ORDER_KEY);

@@ -36,7 +36,7 @@ class ApiExamplesTest {
 
   @ParameterizedTest
   @MethodSource("operations")
-  void shouldShowWhatIsAskedAndAnswered(Operation operation) {
+  void shouldShowRequestAndResponseExamples(Operation operation) {
     if (operation.described().containsKey("requestBody")) {
       assertThat(faults(map(operation.described(), "requestBody"))).as("the body").isEmpty();
     }

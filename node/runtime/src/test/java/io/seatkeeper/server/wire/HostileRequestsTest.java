@@ -61,7 +61,7 @@ class HostileRequestsTest {
   private @Nullable Connection open;
 
   @Test
-  void shouldAcceptTheRequestsThatAreSpoilt() throws IOException {
+  void shouldAcceptTheUnmodifiedSampleRequests() throws IOException {
     try (TestMailServer smtp = TestMailServer.open();
         TestServer server = smtp.connectedServerIn(directory)) {
       int number = 0;
@@ -77,7 +77,7 @@ class HostileRequestsTest {
   }
 
   @Test
-  void shouldRefuseEveryWrongRequestInWordsAndChangeNothing() throws IOException {
+  void shouldRejectEveryInvalidRequestWithAMessageAndChangeNothing() throws IOException {
     try (TestMailServer smtp = TestMailServer.open();
         TestServer server = smtp.connectedServerIn(directory)) {
       List<SampleRequest> samples = SampleRequests.in(server, smtp);

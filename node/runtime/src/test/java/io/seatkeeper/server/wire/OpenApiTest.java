@@ -71,7 +71,7 @@ class OpenApiTest {
   }
 
   @Test
-  void shouldDescribeWhatIsMountedAndNothingElse() {
+  void shouldDescribeExactlyTheMountedRoutes() {
     List<String> mounted =
         server.routes().stream().map(route -> route.method() + " " + route.template()).toList();
 
@@ -89,7 +89,7 @@ class OpenApiTest {
   }
 
   @Test
-  void shouldReferToWhatThereIs() {
+  void shouldResolveEveryReferenceAndUseEverySchema() {
     Set<String> used = new TreeSet<>();
     collectReferences(description.document(), used);
     Set<String> schemas =
@@ -117,7 +117,7 @@ class OpenApiTest {
   }
 
   @Test
-  void shouldDescribeBodiesAsTheyAreTaken() {
+  void shouldDescribeBodiesAsTheyAreAccepted() {
     Map<String, List<String>> faults = new HashMap<>();
     for (SampleRequest sample : sound) {
       Operation operation = description.operation(sample.method(), sample.route().template());
@@ -132,7 +132,7 @@ class OpenApiTest {
   }
 
   @Test
-  void shouldTakeTheRequestsItDescribesAndAnswerAsDescribed() throws IOException {
+  void shouldAcceptTheDescribedRequestsAndRespondAsDescribed() throws IOException {
     int number = 0;
     for (SampleRequest sample : sound) {
       Operation operation = description.operation(sample.method(), sample.route().template());

@@ -33,7 +33,7 @@ class SmtpRejectionTest {
     "450 4.2.1 This mailbox has reached its hourly limit, false",
     "550 5.1.1 <throttle@example.org> is unknown, false"
   })
-  void shouldTellTheSendersLimitsFromTheRecipients(String reply, boolean ofSender) {
+  void shouldDistinguishSenderLimitsFromRecipientLimits(String reply, boolean ofSender) {
     assertThat(SmtpRejection.isSendingLimit(reply)).isEqualTo(ofSender);
   }
 
@@ -62,7 +62,7 @@ class SmtpRejectionTest {
         "550 5.1.10 Recipient address has null MX",
         "550 No such user"
       })
-  void shouldGiveUpOnAnUnknownRecipient(String reply) {
+  void shouldNotRetryAnUnknownRecipient(String reply) {
     assertThat(atRecipient(reply)).isEqualTo(Delivery.REFUSED);
   }
 }

@@ -45,7 +45,7 @@ class LostDisputesTest {
   }
 
   @Test
-  void shouldSettleWhatWasDueWhenTheBankDecided() throws InterruptedException {
+  void shouldSettleTheRefundThatWasDueWhenTheBankDecided() throws InterruptedException {
     OrderName order = paid(house.firstEvent());
     house.submit(order, CancelOrder::new);
 
@@ -65,7 +65,7 @@ class LostDisputesTest {
   }
 
   @Test
-  void shouldKnowItInAllEventsOfAnOrder() throws InterruptedException {
+  void shouldRecordTheLossInAllEventsOfAnOrder() throws InterruptedException {
     OrderName order = paid(house.firstEvent(), house.createEvent("show.second"));
 
     disputes.recordLoss(order, lost("paid", 10_000));

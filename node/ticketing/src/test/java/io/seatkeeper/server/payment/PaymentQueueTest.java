@@ -134,7 +134,7 @@ class PaymentQueueTest {
   }
 
   @Test
-  void shouldTellAtOnceWhoseOrderWouldEndBeforeItsTurn() {
+  void shouldRejectAtOnceWhenAnOrderWouldExpireBeforeItsTurn() {
     payments = paying(Duration.ofHours(1));
     payments.pay(house.open(1), CARD).join();
     OrderName late = house.open(2);
@@ -148,7 +148,7 @@ class PaymentQueueTest {
   }
 
   @Test
-  void shouldNotWaitForWhatWasPaidElsewhere() {
+  void shouldNotWaitForAnOrderThatWasPaidElsewhere() {
     payments.pay(house.open(1), CARD).join();
     OrderName elsewhere = house.open(2);
     CompletableFuture<Standing> over = payments.pay(elsewhere, CARD);
@@ -159,7 +159,7 @@ class PaymentQueueTest {
   }
 
   @Test
-  void shouldGoOnWithAnApprovedPaymentWithoutALine() {
+  void shouldContinueAnApprovedPaymentWithoutQueueing() {
     payments = paying(Duration.ofMinutes(5));
     payments.pay(house.open(1), CARD).join();
     OrderName approved = house.open(2);

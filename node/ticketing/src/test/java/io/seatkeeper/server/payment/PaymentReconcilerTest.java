@@ -75,7 +75,7 @@ class PaymentReconcilerTest {
   }
 
   @Test
-  void shouldGoOnWithOthersWhileAProviderThinksAboutOneOrder() {
+  void shouldContinueWithOtherOrdersWhileOneProviderCallHangs() {
     OrderName slow = confirmed(1);
     List<OrderName> others = new ArrayList<>();
     for (int number = 2; number <= 130; number++) {
@@ -95,7 +95,7 @@ class PaymentReconcilerTest {
   }
 
   @Test
-  void shouldNotCountQuestionsThatWereNotAnswered() {
+  void shouldNotCountChecksWithoutAResponse() {
     OrderName order = expired(house.firstEvent());
     provider.answer(_ -> silence());
 
@@ -124,7 +124,7 @@ class PaymentReconcilerTest {
   }
 
   @Test
-  void shouldLookAfterAnOrderWhoseFirstEventIsForgotten() {
+  void shouldReconcileAnOrderWhoseFirstEventIsPurged() {
     int second = house.createEvent("show.second");
     OrderName order = expired(house.firstEvent(), second);
 
@@ -279,7 +279,7 @@ class PaymentReconcilerTest {
   }
 
   @Test
-  void shouldLookAgainWhenNobodyAnswersAfterTheProvidersWord() {
+  void shouldCheckAgainWhenTheCheckAfterANotificationFails() {
     OrderName order = expired(house.firstEvent());
     provider.answer(_ -> silence());
 
@@ -291,7 +291,7 @@ class PaymentReconcilerTest {
   }
 
   @Test
-  void shouldLookOnceMoreWhenTheProviderSpeaksWhileItIsAsked() {
+  void shouldCheckAgainWhenANotificationArrivesDuringACheck() {
     OrderName order = expired(house.firstEvent());
     CompletableFuture<Standing> thinking = new CompletableFuture<>();
     provider.answer(_ -> thinking.join());

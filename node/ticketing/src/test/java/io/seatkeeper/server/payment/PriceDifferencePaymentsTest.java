@@ -79,7 +79,7 @@ class PriceDifferencePaymentsTest {
   }
 
   @Test
-  void shouldGiveUpWhatWasPaidAtTheCounterMeanwhile() throws InterruptedException {
+  void shouldVoidThePaymentOfADifferencePaidAtTheCounterMeanwhile() throws InterruptedException {
     OrderName order = moved();
     String difference = PriceDifferencePaymentAttempt.of(house.order(order), 0).encode();
     OrderName named = new OrderName(order.event(), order.reference(), difference);

@@ -34,7 +34,7 @@ class RefundTest {
   }
 
   @Test
-  void shouldNotSendTheShopElsewhereWhileTheProviderReturnsTheMoney() throws InterruptedException {
+  void shouldReportARefundInProgressWhileTheProviderProcessesIt() throws InterruptedException {
     OrderName order = refundDue();
     try (PaymentProcessor payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM)) {
       assertUnderWay(payments, order);
@@ -49,7 +49,7 @@ class RefundTest {
   }
 
   @Test
-  void shouldFindARefundWhoseAnswerWasLost() throws InterruptedException {
+  void shouldFindARefundWhoseResponseWasLost() throws InterruptedException {
     OrderName order = refundDue();
     provider.hasMade(new MadeRefund("back", 5000, MadeRefund.State.RETURNED));
     try (PaymentProcessor payments = new PaymentProcessor(house, settings, TimeSource.SYSTEM)) {
@@ -90,7 +90,7 @@ class RefundTest {
   }
 
   @Test
-  void shouldNotReturnWhatWasReturnedWhereThisNodeHasNotHeardOfIt() throws InterruptedException {
+  void shouldNotRepeatARefundThatThisNodeHasNotSeen() throws InterruptedException {
     OrderName order = refundDue();
     PaymentOrderAccess.OrderContext before = house.find(order);
     PaymentOrderAccess lagging =

@@ -33,7 +33,7 @@ class TestProviderTest {
   }
 
   @Test
-  void shouldReserveTakeAndReturnMoneyOnce() throws InterruptedException {
+  void shouldAuthoriseCaptureAndRefundOnce() throws InterruptedException {
     Charge charge = charge("a", "", 1000);
 
     assertThat(provider.find(charge)).isEqualTo(new Unknown());
@@ -48,7 +48,7 @@ class TestProviderTest {
   }
 
   @Test
-  void shouldGiveUpWhatItHasReserved() throws InterruptedException {
+  void shouldVoidAnAuthorisation() throws InterruptedException {
     Charge charge = charge("a", "", 1000);
     provider.authorise(charge, card(TestCard.SUCCEEDS));
 
@@ -57,7 +57,7 @@ class TestProviderTest {
   }
 
   @Test
-  void shouldKeepTheFirstCardsAnswerUnderOneId() throws InterruptedException {
+  void shouldKeepTheFirstCardsResultUnderOneId() throws InterruptedException {
     Charge charge = charge("a", "", 1000);
 
     assertThat(provider.authorise(charge, card(TestCard.DECLINED))).isEqualTo(new Declined());
@@ -67,7 +67,7 @@ class TestProviderTest {
   }
 
   @Test
-  void shouldGoOnByTheReferenceWithWhatAnotherNodeHasReserved() {
+  void shouldContinueAnotherNodesAuthorisationByItsReference() {
     assertThat(provider.find(charge("a", "test_a", 0))).isEqualTo(new Authorised("test_a"));
     assertThat(provider.capture(charge("b", "test_b", 0))).isEqualTo(new Taken("test_b"));
     assertThat(provider.giveUp(charge("c", "test_c", 0))).isEqualTo(new GivenUp("test_c"));
@@ -86,7 +86,7 @@ class TestProviderTest {
   }
 
   @Test
-  void shouldTakeTheMoneyOfALateCardAfterTheOrdersTimeAndSaySo() throws InterruptedException {
+  void shouldCaptureALateCardAfterTheDeadlineAndNotify() throws InterruptedException {
     List<OrderName> heard = new CopyOnWriteArrayList<>();
     provider.listen(heard::add);
     Charge charge = charge("a", "", 100);
@@ -111,7 +111,7 @@ class TestProviderTest {
   }
 
   @Test
-  void shouldSayTwiceWhatHappensAndNothingMoreWhenItIsAsked() throws InterruptedException {
+  void shouldNotifyOfEachChangeButNotOfQueries() throws InterruptedException {
     Charge charge = charge("a", "", 1000);
     List<Standing> heard = new CopyOnWriteArrayList<>();
     provider.listen(_ -> heard.add(provider.find(charge)));

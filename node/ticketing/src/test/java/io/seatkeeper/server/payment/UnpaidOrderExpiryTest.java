@@ -54,7 +54,7 @@ class UnpaidOrderExpiryTest {
   }
 
   @Test
-  void shouldLeaveWhatWasPaid() {
+  void shouldKeepPaidOrders() {
     OrderName paid = awaited(1, HOUR);
     OrderName unpaid = awaited(2, HOUR);
     String payment = house.order(paid).payment();
@@ -69,7 +69,7 @@ class UnpaidOrderExpiryTest {
 
   /** The log's time is years behind this machine's clock here. */
   @Test
-  void shouldNotBelieveItsOwnClock() {
+  void shouldUseLogTimeInsteadOfItsOwnClock() {
     OrderName order = awaited(1, HOUR);
     expiry.start(new Scheduler(TimeSource.SYSTEM));
 

@@ -26,7 +26,7 @@ class DeadlineInvariantTest {
   private final List<String> faults = new ArrayList<>();
 
   @Test
-  void shouldNotBlameAddTimeForWhatAMoveDid() {
+  void shouldNotBlameAddTimeForAMovesEffect() {
     deadlineInvariant.registerToken(live(10_000));
 
     deadlineInvariant.importTombstone(EXACT, ended(14_000), 5000, faults);
@@ -92,7 +92,7 @@ class DeadlineInvariantTest {
   }
 
   @Test
-  void shouldRejectMoreTimeThanWasAskedFor() {
+  void shouldRejectMoreTimeThanWasRequested() {
     deadlineInvariant.registerToken(live(10_000));
 
     deadlineInvariant.recordAddedTime(live(14_000), 4000, faults);

@@ -24,12 +24,12 @@ class EngineModelTest {
   private static final long ASKED_FOR_AGAIN = 1811;
 
   @Test
-  void shouldAgreeWithTheModelAndKeepEveryPromise() throws InterruptedException {
+  void shouldAgreeWithTheModelAndKeepEveryInvariant() throws InterruptedException {
     run(FIRST, SEEDS);
   }
 
   @Test
-  void shouldStandTheSeedsThatOnceFailed() throws InterruptedException {
+  void shouldPassTheSeedsThatOnceFailed() throws InterruptedException {
     run(ASKED_FOR_AGAIN, 1);
   }
 

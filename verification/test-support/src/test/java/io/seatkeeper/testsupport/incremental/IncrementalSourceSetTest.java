@@ -55,7 +55,7 @@ class IncrementalSourceSetTest {
   }
 
   @Test
-  void shouldRefuseThemAgainUntilTheyAreRight() throws Exception {
+  void shouldKeepRejectingBrokenUsersUntilTheyAreFixed() throws Exception {
     write(lower, "Seat", "public class Seat { public int line() { return 1; } }");
     assertThatThrownBy(this::compile).isInstanceOf(CompilationException.class);
 
@@ -111,7 +111,7 @@ class IncrementalSourceSetTest {
   }
 
   @Test
-  void shouldRefuseASwitchThatKnowsTooFewKinds() throws Exception {
+  void shouldRejectASwitchThatIsNoLongerExhaustive() throws Exception {
     write(lower, "Kind", "public enum Kind { SEAT }");
     write(
         upper,
@@ -127,7 +127,7 @@ class IncrementalSourceSetTest {
   }
 
   @Test
-  void shouldRefuseWhatHandsATypeOnThatIsNoLongerOfItsKind() throws Exception {
+  void shouldRejectIndirectUsersOfATypeThatLostItsSupertype() throws Exception {
     write(
         lower,
         "Row",

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class NameSuggestionsTest {
   @Test
-  void shouldNameWhatDiffersByTheFewestLettersFirst() {
+  void shouldSuggestTheClosestNamesFirst() {
     List<String> names = List.of("OrderTest", "HoldTokensTest", "SaleTest");
 
     assertThat(NameSuggestions.closestTo("HoldTokenTest", names))
@@ -16,7 +16,7 @@ class NameSuggestionsTest {
   }
 
   @Test
-  void shouldNameWhatContainsAPartOfAName() {
+  void shouldSuggestNamesThatContainAPartOfTheName() {
     assertThat(NameSuggestions.closestTo("tokens", List.of("SaleTest", "HoldTokensTest")))
         .first()
         .isEqualTo("HoldTokensTest");

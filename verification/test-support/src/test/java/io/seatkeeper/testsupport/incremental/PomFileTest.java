@@ -34,7 +34,7 @@ class PomFileTest {
   }
 
   @Test
-  void shouldLeaveResourcesToMavenThatItFillsIn() throws IOException {
+  void shouldLeaveFilteredResourcesToMaven() throws IOException {
     assertThat(module("engine/replication").resources()).isEmpty();
   }
 

@@ -17,7 +17,7 @@ class FailoverReportTest {
   }
 
   @Test
-  void shouldNotBeContentWithWhatIsTooSlow() {
+  void shouldFailATooSlowFailover() {
     List<Double> quick = List.of(10.0, 10.0, 10.0);
 
     assertThat(report(quick, quick).ok()).isTrue();

@@ -22,7 +22,7 @@ class OverloadReportTest {
   private static final Rejections QUICK = new Rejections(9_000, 90, 0, 0, 0);
 
   @Test
-  void shouldBeContentWithANodeThatSellsAsMuchInAStorm() {
+  void shouldPassANodeThatSellsAsMuchInAStorm() {
     assertThat(report(storm(8_600, 900, QUICK), CALM).ok()).isTrue();
   }
 
@@ -32,12 +32,12 @@ class OverloadReportTest {
   }
 
   @Test
-  void shouldFailANodeThatLeavesBuyersUnanswered() {
+  void shouldFailANodeThatLeavesBuyersWithoutAResponse() {
     assertThat(report(storm(9_100, 2_100, QUICK), CALM).ok()).isFalse();
   }
 
   @Test
-  void shouldFailANodeThatDoesNotSayWhenToComeBack() {
+  void shouldFailANodeThatSendsNoRetryAfter() {
 
     Rejections silent = new Rejections(9_000, 90, 0, 1, 0);
 

@@ -18,13 +18,13 @@ class QueueBenchReportTest {
   }
 
   @Test
-  void shouldWantEnoughOfBoth() {
+  void shouldRequireBothRatesToReachTheirTargets() {
     assertThat(report(pair(100, 39), pair(100, 80)).ok()).isFalse();
     assertThat(report(pair(100, 40), pair(100, 79)).ok()).isFalse();
   }
 
   @Test
-  void shouldReadARecordedAnswer() {
+  void shouldReadARecordedResponse() {
     String answer = "HTTP/1.1 201 Created\r\nx-one: 1\r\ncontent-length: 2\r\n\r\n{}";
 
     RecordedResponse recorded = RecordedResponse.parse(answer.getBytes(ISO_8859_1));

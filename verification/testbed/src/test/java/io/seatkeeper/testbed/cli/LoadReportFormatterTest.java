@@ -12,13 +12,13 @@ class LoadReportFormatterTest {
   private static final String TOO_SLOW = "This machine was busy all the time";
 
   @Test
-  void shouldCallASoldOutHouseWell() {
+  void shouldReportASoldOutVenueAsSuccess() {
     assertThat(LoadReportFormatter.of(sale(1_000, 9, 0.5)))
         .endsWith("acknowledged and lost: all is well");
   }
 
   @Test
-  void shouldNotCallWellWhatIsLeft() {
+  void shouldNotReportSuccessWithUnsoldPlaces() {
     LoadReport left = sale(900, 9, 0.5);
 
     assertThat(LoadReportFormatter.of(left)).doesNotContain("well").endsWith("the count is right");
@@ -30,7 +30,7 @@ class LoadReportFormatterTest {
   }
 
   @Test
-  void shouldSayThatTheMachineWasTooSlowForWhatWasAsked() {
+  void shouldReportThatTheMachineWasTooSlowForTheRequestedLoad() {
     assertThat(LoadReportFormatter.of(sale(1_000, 4_000, 0.97)))
         .endsWith(
             TOO_SLOW

@@ -24,7 +24,7 @@ class AlertReceiverTest {
       """;
 
   @Test
-  void shouldSayWhatFiresAndWhatIsOver() throws Exception {
+  void shouldReportFiringAndResolvedAlerts() throws Exception {
     try (AlertReceiver receiver = AlertReceiver.open()) {
       assertThat(post(receiver, MESSAGE)).isEqualTo(200);
 
@@ -38,7 +38,7 @@ class AlertReceiverTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoMessage() throws Exception {
+  void shouldRejectAnInvalidMessage() throws Exception {
     try (AlertReceiver receiver = AlertReceiver.open()) {
       assertThat(post(receiver, "{\"alerts\": [1]}")).isEqualTo(400);
       assertThat(post(receiver, "nonsense")).isEqualTo(400);

@@ -22,7 +22,7 @@ class LocalClusterStatusTest {
               member("n3", ProcessSupervisor.State.STARTING, NodeReadiness.UNREACHABLE)));
 
   @Test
-  void shouldReadWhatANodeSaysOfItself() {
+  void shouldReadANodesHealthReport() {
     NodeReadiness health =
         NodeReadiness.parse(
             """
@@ -42,12 +42,12 @@ class LocalClusterStatusTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"", "[]", "<html>", "{}", "{\"ready\":1}", "{\"ready\":true,\"shards\":[1]}"})
-  void shouldTakeWhatIsNoHealthForANodeThatIsAway(String text) {
+  void shouldTreatAnInvalidHealthReportAsANodeThatIsDown(String text) {
     assertThat(NodeReadiness.parse(text)).isEqualTo(NodeReadiness.UNREACHABLE);
   }
 
   @Test
-  void shouldNameWhoLeadsAndWhoDoesNotAnswer() {
+  void shouldNameLeadersAndUnresponsiveNodes() {
     assertThat(VIEW.shards()).containsExactly("main", "s1");
     assertThat(VIEW.leader("main")).map(Member::name).as("of two, the further one").hasValue("n1");
     assertThat(VIEW.leader("s1")).map(Member::name).hasValue("n2");

@@ -25,7 +25,7 @@ class LocalMonitoringTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldNameThePackagesOfWhatIsMissing() {
+  void shouldNameThePackagesOfMissingPrograms() {
     assertThatExceptionOfType(CommandException.class)
         .isThrownBy(() -> LocalMonitoring.Programs.of(Optional.empty(), Optional.empty()))
         .withMessageContaining("Debian package prometheus)")
@@ -47,7 +47,7 @@ class LocalMonitoringTest {
   }
 
   @Test
-  void shouldNameNodesAndWhereAlertsGo() throws IOException {
+  void shouldConfigureNodesAndTheAlertReceiver() throws IOException {
     MonitoringFiles files = write();
 
     assertThat(folder.resolve("targets.yml"))

@@ -99,7 +99,7 @@ class SlowLinkTest {
   }
 
   @Test
-  void shouldHoldBackWhatIsUnderWayUntilItIsHealed() throws IOException {
+  void shouldHoldBackDataInFlightUntilItIsHealed() throws IOException {
     try (Caller old = new Caller()) {
       assertThat(old.ask(1)).isEqualTo(1);
       link.cut();

@@ -24,7 +24,7 @@ class TornWriteInjectorTest {
   @TempDir private Path folder;
 
   @Test
-  void shouldTearOnlyWhatStandsBehindTheLastWholeEntry() throws IOException {
+  void shouldTearOnlyBytesAfterTheLastWholeEntry() throws IOException {
     for (long seed : TestSeed.series(SEEDS).toArray()) {
       SplittableRandom random = new SplittableRandom(seed);
       Path log = log(random.nextInt(40), random);

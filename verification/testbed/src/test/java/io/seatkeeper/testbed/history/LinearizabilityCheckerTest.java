@@ -16,7 +16,7 @@ class LinearizabilityCheckerTest {
 
   @ParameterizedTest
   @MethodSource("io.seatkeeper.testbed.history.BadHistories#notLinearizable")
-  void shouldRefuse(Case bad) throws Exception {
+  void shouldRejectANonLinearizableHistory(Case bad) throws Exception {
     LinearizabilityResult verdict = check(bad.told());
 
     assertThat(verdict.linearizable()).isFalse();
@@ -26,7 +26,7 @@ class LinearizabilityCheckerTest {
 
   @ParameterizedTest
   @MethodSource("io.seatkeeper.testbed.history.BadHistories#brokenSessions")
-  void shouldRefuseTheSessions(Case bad) throws Exception {
+  void shouldRejectAHistoryThatBreaksSessionGuarantees(Case bad) throws Exception {
     LinearizabilityResult verdict = check(bad.told());
 
     assertThat(verdict.linearizable()).isTrue();
@@ -36,7 +36,7 @@ class LinearizabilityCheckerTest {
 
   @ParameterizedTest
   @MethodSource("io.seatkeeper.testbed.history.GoodHistories#all")
-  void shouldAccept(Case good) throws Exception {
+  void shouldAcceptAValidHistory(Case good) throws Exception {
     LinearizabilityResult verdict = check(good.told());
 
     assertThat(verdict.clashes()).isEmpty();
@@ -44,7 +44,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void shouldSayWhatItCouldNotDecide() throws Exception {
+  void shouldReportUndecidedHistories() throws Exception {
     HistoryBuilder told =
         new HistoryBuilder().held(1, "t1", 10, 20, "A-1").held(2, "t2", 30, 40, "A-1");
 
@@ -102,7 +102,7 @@ class LinearizabilityCheckerTest {
   }
 
   @Test
-  void shouldNameALineThatIsNone() throws Exception {
+  void shouldNameAMalformedLine() throws Exception {
     Path file =
         new HistoryBuilder()
             .held(1, "t1", 10, 20, "A-1")

@@ -42,7 +42,7 @@ class ClientConnectionTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 7, 64, 100_000})
-  void shouldReadAnswersHoweverTheyArriveInPieces(int piece) throws Exception {
+  void shouldReadResponsesHoweverTheyAreFragmented(int piece) throws Exception {
     String longBody = "x".repeat(20_000);
     List<String> answers =
         List.of(
@@ -77,14 +77,14 @@ class ClientConnectionTest {
         "SSH-2.0-OpenSSH\r\n\r\n",
         "HTTP/1.1 200 OK\r\ntransfer-encoding: chunked\r\n\r\n3\r\nabcd\r\n0\r\n\r\n"
       })
-  void shouldReportWhatIsNoWholeAnswer(String text) throws Exception {
+  void shouldReportAnIncompleteResponse(String text) throws Exception {
     try (ClientConnection connection = connectionThatReads(List.of(text), 100_000)) {
       assertThatExceptionOfType(IOException.class).isThrownBy(() -> exchange(connection));
     }
   }
 
   @Test
-  void shouldTellWhenNothingWasSent() throws IOException {
+  void shouldReportWhenNothingWasSent() throws IOException {
     InetSocketAddress address =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePort.any());
 

@@ -10,7 +10,7 @@ class NodeEndpointHealthTest {
       new NodeEndpointHealth(URI.create("http://127.0.0.1:1"), "");
 
   @Test
-  void shouldNotPassForLostWhileItAnswersOthers() {
+  void shouldNotCountAsLostWhileItRespondsToOthers() {
     long sinceNanos = System.nanoTime();
     long generation = node.generation();
     node.recordSuccess();
@@ -22,7 +22,7 @@ class NodeEndpointHealthTest {
   }
 
   @Test
-  void shouldBeAvoidedWhenItAnswersNobody() {
+  void shouldBeAvoidedWhenItRespondsToNobody() {
     long generation = node.generation();
 
     node.recordTimeout(generation, System.nanoTime());

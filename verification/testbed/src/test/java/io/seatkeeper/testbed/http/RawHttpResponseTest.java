@@ -25,14 +25,14 @@ class RawHttpResponseTest {
   }
 
   @Test
-  void shouldFindWhenToComeBack() throws IOException {
+  void shouldFindRetryAfter() throws IOException {
     assertThat(read(BUSY)).isTrue();
     assertThat(answer.status()).isEqualTo(503);
     assertThat(answer.retryAfterSeconds()).isEqualTo(12);
   }
 
   @Test
-  void shouldReadAnAnswerThatComesInPieces() throws IOException {
+  void shouldReadAFragmentedResponse() throws IOException {
     for (int first = 0; first < TOKEN.length(); first++) {
       assertThat(read(TOKEN.substring(0, first))).isFalse();
       byte[] begun = answer.receivedBytes();
@@ -47,7 +47,7 @@ class RawHttpResponseTest {
   }
 
   @Test
-  void shouldNotTakeTwoAnswersForOne() {
+  void shouldNotMistakeTwoResponsesForOne() {
     assertThatExceptionOfType(IOException.class).isThrownBy(() -> read(BUSY + BUSY));
   }
 

@@ -15,7 +15,7 @@ class BuyerBackoffTest {
       new BuyerBackoff(buyerPacer, new BuyerRetryPolicy(1, 10, 60_000));
 
   @Test
-  void shouldWaitAsLongAsItWasTold() throws InterruptedException {
+  void shouldWaitForRetryAfter() throws InterruptedException {
     buyerBackoff.setTokenExpiry(inMillis(LONG_MILLIS));
     long startNanos = System.nanoTime();
 
@@ -26,7 +26,7 @@ class BuyerBackoffTest {
   }
 
   @Test
-  void shouldNotComeBackWithATokenThatHasEnded() throws InterruptedException {
+  void shouldNotRetryWithAnExpiredToken() throws InterruptedException {
     buyerBackoff.setTokenExpiry(inMillis(2_000));
 
     assertThat(buyerBackoff.awaitRetry(1, LONG_MILLIS, false, 0)).isFalse();
@@ -35,7 +35,7 @@ class BuyerBackoffTest {
   }
 
   @Test
-  void shouldStayAwayAsLongAsItWasToldBeforeBeginningAnew() throws InterruptedException {
+  void shouldWaitForRetryAfterBeforeStartingOver() throws InterruptedException {
     long startNanos = System.nanoTime();
     assertThat(buyerBackoff.awaitRetry(1, 200, false, 0)).as("there is no token to keep").isFalse();
 
@@ -46,12 +46,12 @@ class BuyerBackoffTest {
   }
 
   @Test
-  void shouldAskAgainSoonWhenNobodySaidWhen() throws InterruptedException {
+  void shouldRetrySoonWithoutRetryAfter() throws InterruptedException {
     assertThat(buyerBackoff.awaitRetry(1, 0, false, 0)).isTrue();
   }
 
   @Test
-  void shouldAskForAnUnknownEndAlsoAfterTheTokensAndTheSales() throws InterruptedException {
+  void shouldRetryAnUnknownOutcomeAfterTheTokenAndTheSaleEnd() throws InterruptedException {
     buyerBackoff.setTokenExpiry(inMillis(0));
     buyerPacer.close();
 
@@ -59,7 +59,7 @@ class BuyerBackoffTest {
   }
 
   @Test
-  void shouldGoHomeAtOnceWhenTheSaleIsOver() throws InterruptedException {
+  void shouldStopAtOnceWhenTheSaleIsOver() throws InterruptedException {
     buyerBackoff.setTokenExpiry(inMillis(2 * LONG_MILLIS));
     buyerPacer.close();
 

@@ -27,7 +27,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldLetEverybodyInWhenThereIsEnough() throws InterruptedException {
+  void shouldAdmitEverybodyWhileEnoughSeatsAreLeft() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
 
     buyerPacer.adjustPermits(withBooked(0), 0);
@@ -36,7 +36,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldLetFewInForTheLastSeats() throws InterruptedException {
+  void shouldAdmitFewForTheLastSeats() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
 
     buyerPacer.adjustPermits(withBooked(SEATS - 2), 0);
@@ -46,7 +46,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldLetInMoreOnceSomebodyLeaves() throws InterruptedException {
+  void shouldAdmitMoreOnceSomebodyLeaves() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     buyerPacer.adjustPermits(withBooked(SEATS - 1), 0);
     buyerPacer.releaseSlot();
@@ -76,7 +76,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldSendEverybodyHomeWhenItCloses() throws InterruptedException {
+  void shouldStopAllBuyersWhenItCloses() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 1);
 
     buyerPacer.close();
@@ -87,7 +87,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldTakeBackPlacesThatNobodyCameForWhenLittleIsLeft() throws InterruptedException {
+  void shouldRevokeUnusedPermitsWhenFewSeatsAreLeft() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     buyerPacer.adjustPermits(withBooked(0), 0);
 
@@ -97,7 +97,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldGiveThePlaceOfWhoWaitsOutsideToSomebodyElse() throws InterruptedException {
+  void shouldGiveThePermitOfABackingOffBuyerToAnother() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     buyerPacer.adjustPermits(withBooked(SEATS - 1), 0);
     assertThat(entered(buyerPacer, 3)).isEqualTo(3);
@@ -112,7 +112,7 @@ class BuyerPacerTest {
   }
 
   @Test
-  void shouldSendThoseHomeWhoWaitForLater() throws InterruptedException {
+  void shouldWakeBackingOffBuyersWhenItCloses() throws InterruptedException {
     BuyerPacer buyerPacer = new BuyerPacer(BuyerPacer.Pace.AT_ONCE, 50);
     Thread waits = Thread.startVirtualThread(() -> stepOut(buyerPacer));
     Until.holds("somebody waits", () -> waits.getState() == Thread.State.TIMED_WAITING);

@@ -22,20 +22,20 @@ class BuyerRetryPolicyTest {
   }
 
   @Test
-  void shouldDoAsTheServerAsksWithinTheBound() {
+  void shouldHonourRetryAfterWithinTheBound() {
     assertThat(policy.pauseMillis(1, 500, 1)).isEqualTo(500);
     assertThat(policy.pauseMillis(1, 60_000, 1)).isEqualTo(1_000);
   }
 
   @Test
-  void shouldMakeThePagesPauseForWhoWasToldWhenToComeBack() {
+  void shouldAddThePagesJitterToRetryAfter() {
     assertThat(policy.retryAfterPauseMillis(1, 5_000, 0)).isEqualTo(5_000);
     assertThat(policy.retryAfterPauseMillis(1, 5_000, 1)).isEqualTo(7_500);
     assertThat(policy.retryAfterPauseMillis(1, 600_000, 0)).isEqualTo(30_000);
   }
 
   @Test
-  void shouldLosePatienceInTheEnd() {
+  void shouldStopRetryingInTheEnd() {
     assertThat(policy.allowsRetry(4_999)).isTrue();
     assertThat(policy.allowsRetry(5_000)).isFalse();
   }

@@ -14,7 +14,7 @@ class BuyerTimerWheelTest {
   private final ConnectionWaitQueue queue = new ConnectionWaitQueue();
 
   @Test
-  void shouldBringPeopleBackWhenTheyAreDue() {
+  void shouldRequeueBuyersWhenTheyAreDue() {
     Arrival soon = add(1, 20, Arrival.Step.HOLD);
     Arrival holder = add(2, 20, Arrival.Step.BOOKING);
     Arrival later = add(3, 40_000, Arrival.Step.HOLD);
@@ -32,7 +32,7 @@ class BuyerTimerWheelTest {
   }
 
   @Test
-  void shouldSendEverybodyHomeWhoHoldsNothing() {
+  void shouldDropBuyersWithoutHolds() {
     add(1, 20, Arrival.Step.HOLD);
     Arrival holder = add(2, 20, Arrival.Step.BOOKING);
     add(3, 20, Arrival.Step.HOLD);

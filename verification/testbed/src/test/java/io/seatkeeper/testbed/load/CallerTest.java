@@ -59,7 +59,7 @@ class CallerTest {
   }
 
   @Test
-  void shouldTakeARefusalForTheEnd() throws InterruptedException {
+  void shouldTreatARejectionAsFinal() throws InterruptedException {
     FinalReply reply = call(409);
 
     assertThat(reply.verdict()).isEqualTo(FinalReply.Verdict.FAILED);
@@ -68,7 +68,7 @@ class CallerTest {
   }
 
   @Test
-  void shouldAskAgainWithTheSameKey() throws InterruptedException {
+  void shouldRetryWithTheSameKey() throws InterruptedException {
     FinalReply reply = call(BuyerRetryPolicy.PATIENT, 503, 504, 0, 500, 201);
 
     assertThat(reply.verdict()).isEqualTo(FinalReply.Verdict.OK);
@@ -79,22 +79,22 @@ class CallerTest {
   }
 
   @Test
-  void shouldKnowThatNothingHappenedWhenEverythingWasTurnedAway() throws InterruptedException {
+  void shouldReportNotExecutedWhenEveryAttemptWasRejected() throws InterruptedException {
     assertThat(call(503).verdict()).isEqualTo(FinalReply.Verdict.FAILED);
   }
 
   @Test
-  void shouldNotKnowAfterATimeout() throws InterruptedException {
+  void shouldReportAnUnknownOutcomeAfterATimeout() throws InterruptedException {
     assertThat(call(504, 503).verdict()).isEqualTo(FinalReply.Verdict.UNKNOWN);
   }
 
   @Test
-  void shouldNotKnowAfterALostConnection() throws InterruptedException {
+  void shouldReportAnUnknownOutcomeAfterALostConnection() throws InterruptedException {
     assertThat(call(0, 503).verdict()).isEqualTo(FinalReply.Verdict.UNKNOWN);
   }
 
   @Test
-  void shouldKnowThatNothingHappenedWhenNobodyIsThere() throws InterruptedException {
+  void shouldReportNotExecutedWhenNoNodeIsReachable() throws InterruptedException {
     server.stop(0);
 
     FinalReply reply = call(201);

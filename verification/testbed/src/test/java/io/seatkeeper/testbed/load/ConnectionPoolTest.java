@@ -57,7 +57,7 @@ class ConnectionPoolTest {
   }
 
   @Test
-  void shouldAskAnotherNodeAgainWithTheSameKeyAfterABrokenConnection() throws Exception {
+  void shouldRetryOnAnotherNodeWithTheSameKeyAfterABrokenConnection() throws Exception {
     try (Node hangsUp = new Node(0);
         Node other = new Node(0);
         ConnectionPool pool = pool(hangsUp, other)) {
@@ -98,7 +98,7 @@ class ConnectionPoolTest {
   }
 
   @Test
-  void shouldSayThatNothingWasSentWhenNobodyIsThere() throws Exception {
+  void shouldReportNotSentWhenNoNodeIsReachable() throws Exception {
     Node one = new Node(0);
     Node other = new Node(0);
     one.close();
@@ -124,7 +124,7 @@ class ConnectionPoolTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"ftp://localhost:1", "http://localhost/path", "localhost:8080", "http://"})
-  void shouldRefuseWhatIsNoNode(String url) {
+  void shouldRejectAnInvalidNodeAddress(String url) {
     URI uri = URI.create(url.equals("http://") ? "http:///" : url);
 
     assertThatIllegalArgumentException()

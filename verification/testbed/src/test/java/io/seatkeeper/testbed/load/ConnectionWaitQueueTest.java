@@ -8,7 +8,7 @@ class ConnectionWaitQueueTest {
   private final ConnectionWaitQueue queue = new ConnectionWaitQueue();
 
   @Test
-  void shouldServeThoseFirstWhomTheNodeHasLetIn() {
+  void shouldServeAdmittedBuyersFirst() {
     Arrival first = add(1, Arrival.Step.HOLD);
     Arrival second = add(2, Arrival.Step.HOLD);
     Arrival holds = add(3, Arrival.Step.BOOKING);

@@ -25,7 +25,7 @@ class LeaderChangeSaleTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldSellOnAndLoseNoBookingWhenTheLeaderChanges() throws Exception {
+  void shouldKeepSellingAndLoseNoBookingWhenTheLeaderChanges() throws Exception {
     try (ThreeNodes nodes = ThreeNodes.start(directory, 1);
         ClusterSetup operator = nodes.operator()) {
       nodes.putOnSale(EVENT, VENUE.drawing());

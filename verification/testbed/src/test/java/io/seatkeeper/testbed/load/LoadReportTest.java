@@ -47,7 +47,7 @@ class LoadReportTest {
   }
 
   @Test
-  void shouldSayAtTheEndWhatTheFansMachineWasUpTo() {
+  void shouldReportTheLoadGeneratorsMachineUsageLast() {
     assertThat(report(8897).json())
         .endsWith(
             "\"faults\":[],\"seatsPerSecond\":1249.0,\"longestPauseSeconds\":1.3,"
@@ -56,7 +56,7 @@ class LoadReportTest {
   }
 
   @Test
-  void shouldFindAFaultInWhatIsLeftOfASaleThatHadToSellEverything() {
+  void shouldFailOnUnsoldPlacesWhenASellOutIsRequired() {
     LoadReport left = report(8000).requiringSoldOut();
 
     assertThat(left.ok()).isFalse();

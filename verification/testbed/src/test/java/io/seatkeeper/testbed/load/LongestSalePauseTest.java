@@ -26,7 +26,7 @@ class LongestSalePauseTest {
   }
 
   @Test
-  void shouldNotCountTheTimeInWhichNobodyWasWanted() {
+  void shouldNotCountTimeWithoutDemand() {
     longestSalePause.sample(true, START, START + 3);
     longestSalePause.sample(false, START, START + 100);
     longestSalePause.sample(true, START, START + 105);

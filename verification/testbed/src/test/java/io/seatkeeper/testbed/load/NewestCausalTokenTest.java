@@ -9,7 +9,7 @@ class NewestCausalTokenTest {
   private final NewestCausalToken newest = new NewestCausalToken();
 
   @Test
-  void shouldKeepTheNewestWhateverComesLast() {
+  void shouldKeepTheNewestRegardlessOfArrivalOrder() {
     see(1, 0, 5);
     see(1, 0, 40);
     see(1, 0, 39);
@@ -35,7 +35,7 @@ class NewestCausalTokenTest {
   }
 
   @Test
-  void shouldTakeTheLastOfWhatItCannotCompare() {
+  void shouldTakeTheLastOfIncomparableTokens() {
     newest.update("another form!");
     assertThat(newest.token()).isEqualTo("another form!");
 

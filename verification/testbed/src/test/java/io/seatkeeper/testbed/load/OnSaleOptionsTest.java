@@ -24,7 +24,7 @@ class OnSaleOptionsTest {
   }
 
   @Test
-  void shouldShareAsManyAsWereAskedFor() {
+  void shouldShareTheRequestedNumberOfConnections() {
     assertThat(run(1_001, 128).withMaxConnections(1_000).connections()).isEqualTo(128);
   }
 

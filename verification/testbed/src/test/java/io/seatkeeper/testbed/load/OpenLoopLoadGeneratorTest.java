@@ -47,7 +47,7 @@ class OpenLoopLoadGeneratorTest {
   }
 
   @Test
-  void shouldGoOnInTheNextShowWhenAHouseIsFullAndEndThemAll() throws Exception {
+  void shouldContinueInTheNextShowWhenOneSellsOutAndEndThemAll() throws Exception {
     try (TestServer node = node(HttpBounds.DEFAULT);
         OpenLoopLoadGenerator generator = open(node, 8)) {
       long sold = 0;
@@ -64,7 +64,7 @@ class OpenLoopLoadGeneratorTest {
   }
 
   @Test
-  void shouldLetPeopleComeBackWhoWereTurnedAway() throws Exception {
+  void shouldRetryRejectedBuyers() throws Exception {
     HttpBounds few =
         new HttpBounds(
             8,
@@ -87,7 +87,7 @@ class OpenLoopLoadGeneratorTest {
   }
 
   @Test
-  void shouldCountRefusalsThatDoNotSayWhenToComeBack() throws Exception {
+  void shouldCountRejectionsWithoutRetryAfter() throws Exception {
     try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.OVERLOADED);
         OpenLoopLoadGenerator generator = open(node, 8)) {
       OpenLoopStatistics statistics = generator.runAtRate(100, 2, 0);
@@ -101,7 +101,7 @@ class OpenLoopLoadGeneratorTest {
   }
 
   @Test
-  void shouldGoOnOverANewConnectionWhenOneBreaks() throws Exception {
+  void shouldContinueOverANewConnectionWhenOneBreaks() throws Exception {
     try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.BROKEN_CONNECTIONS);
         OpenLoopLoadGenerator generator = open(node, 4)) {
       OpenLoopStatistics statistics = generator.runAtRate(50, 2, 0);
@@ -112,7 +112,7 @@ class OpenLoopLoadGeneratorTest {
   }
 
   @Test
-  void shouldHaveThoseWaitInLineWhoFindNoConnectionAndCountThat() throws Exception {
+  void shouldQueueAndCountBuyersWithoutAConnection() throws Exception {
     try (FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.NONE);
         OpenLoopLoadGenerator generator = open(node, 1)) {
       OpenLoopStatistics statistics = generator.runAtRate(100_000, 3, 0);
@@ -125,7 +125,7 @@ class OpenLoopLoadGeneratorTest {
   }
 
   @Test
-  void shouldSayThatTheNodeIsGone() throws Exception {
+  void shouldReportThatTheNodeIsGone() throws Exception {
     FakeNode node = new FakeNode(4_000, 0, FakeNode.Fault.NONE);
     try (OpenLoopLoadGenerator generator = open(node, 4)) {
       node.close();
@@ -135,7 +135,7 @@ class OpenLoopLoadGeneratorTest {
   }
 
   @Test
-  void shouldSayThatNobodyCanSitTogether() throws Exception {
+  void shouldReportThatNobodyCanSitTogether() throws Exception {
     try (FakeNode node = new FakeNode(1, 0, FakeNode.Fault.NONE)) {
       assertThatExceptionOfType(OnSaleException.class)
           .isThrownBy(() -> open(node, 4))

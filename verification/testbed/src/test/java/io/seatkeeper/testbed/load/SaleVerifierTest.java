@@ -49,7 +49,7 @@ class SaleVerifierTest {
   }
 
   @Test
-  void shouldNotCallAFencedEventWell() {
+  void shouldFailAFencedEvent() {
     fenced = true;
 
     assertThat(verify().faults()).singleElement().asString().contains("fenced");
@@ -147,21 +147,21 @@ class SaleVerifierTest {
   }
 
   @Test
-  void shouldSeeSharesThatDoNotSum() {
+  void shouldDetectSharesThatDoNotSum() {
     areaBooked = 4;
 
     assertThat(verify().ok()).isFalse();
   }
 
   @Test
-  void shouldSeeAMapThatDisagreesWithTheOwners() {
+  void shouldDetectAMapThatDisagreesWithTheOwners() {
     states = "\u0000\u0001\u0000";
 
     assertThat(verify().ok()).isFalse();
   }
 
   @Test
-  void shouldSeeARefusedOrderThatIsBooked() {
+  void shouldDetectARejectedOrderThatIsBooked() {
     order("run-3-o1", Verdict.FAILED, new ObjectQuantity("A-2", 1));
     owned.set(1, new OwnerShare("A-2", true, "run-3-o1", "", 1));
     states = "\u0002\u0002\u0000";
@@ -170,7 +170,7 @@ class SaleVerifierTest {
   }
 
   @Test
-  void shouldSeeAnOrderNobodyAskedFor() {
+  void shouldDetectAnUnrequestedOrder() {
     owned.set(1, new OwnerShare("A-2", true, "run-9-o1", "", 1));
     states = "\u0002\u0002\u0000";
 
@@ -178,7 +178,7 @@ class SaleVerifierTest {
   }
 
   @Test
-  void shouldSeeAnOrderThatHasMoreThanItAskedFor() {
+  void shouldDetectAnOrderWithMorePlacesThanRequested() {
     owned.set(1, new OwnerShare("A-2", true, "run-1-o1", "", 1));
     states = "\u0002\u0002\u0000";
 
@@ -186,14 +186,14 @@ class SaleVerifierTest {
   }
 
   @Test
-  void shouldSeeAnOwnerOfNothing() {
+  void shouldDetectAnOwnerOfAnUnknownPlace() {
     owned.add(new OwnerShare("Z-1", true, "box-office", "", 1));
 
     assertThat(verify().ok()).isFalse();
   }
 
   @Test
-  void shouldExpectOnlyWhatWasAcknowledgedBeforeTheRead() {
+  void shouldExpectOnlyBookingsAcknowledgedBeforeTheRead() {
     quiet = false;
     BookingLedger.Snapshot before = ledger.snapshot();
     order("run-3-o1", Verdict.OK, new ObjectQuantity("A-2", 1));

@@ -49,7 +49,7 @@ class SteadyHoldWorkloadTest {
   }
 
   @Test
-  void shouldGoOnThroughTheNodesThatAreThere() throws Exception {
+  void shouldContinueThroughTheReachableNodes() throws Exception {
     try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.OVERLOADED);
         FakeReplica door = new FakeReplica(node);
         SteadyHoldWorkload workload =
@@ -64,7 +64,7 @@ class SteadyHoldWorkloadTest {
   }
 
   @Test
-  void shouldSayWhenAClientIsRefused() throws Exception {
+  void shouldReportARejectedClient() throws Exception {
     try (FakeNode node = new FakeNode(40, 0, FakeNode.Fault.NONE);
         SteadyHoldWorkload workload = SteadyHoldWorkload.start(options(List.of(node.url()), 1))) {
       Until.holds("the seats are sold between a release and the next hold", node::sellOut);
@@ -76,7 +76,7 @@ class SteadyHoldWorkloadTest {
   }
 
   @Test
-  void shouldSayThatTheHouseIsTooSmall() throws Exception {
+  void shouldReportThatTheVenueIsTooSmall() throws Exception {
     try (FakeNode node = new FakeNode(7, 0, FakeNode.Fault.NONE)) {
       assertThatExceptionOfType(OnSaleException.class)
           .isThrownBy(() -> SteadyHoldWorkload.start(options(List.of(node.url()), 4)))

@@ -30,7 +30,7 @@ class FaultInjectorTest {
   }
 
   @Test
-  void shouldBefallTheLeaderOrSomebodyElseAsWasDrawn() throws Exception {
+  void shouldTargetTheLeaderOrAFollowerAsPlanned() throws Exception {
     InjectedFault first = injector.inject(fault(RehearsedFault.Variant.KILLED, true, 1));
     assertThat(first.node()).isEqualTo("n2");
     assertThat(first.wasLeader()).isTrue();
@@ -57,7 +57,7 @@ class FaultInjectorTest {
   }
 
   @Test
-  void shouldPutADirectoryBackToWhatItWas() throws Exception {
+  void shouldRollADirectoryBackToAnEarlierState() throws Exception {
     Path data = Files.createDirectories(stage.dataDirectory("n2"));
     Files.writeString(data.resolve("log"), "something");
 
@@ -87,7 +87,7 @@ class FaultInjectorTest {
   }
 
   @Test
-  void shouldGoOnReplacingAsSoonAsAllNodesSayThatTheyAreReady() throws Exception {
+  void shouldFinishAReplacementOnceAllNodesAreReady() throws Exception {
     Path data = Files.createDirectories(stage.dataDirectory("n2").resolve("raft"));
     Files.writeString(data.resolve("log"), "something");
 
@@ -98,7 +98,7 @@ class FaultInjectorTest {
   }
 
   @Test
-  void shouldSayWhenTheClusterDoesNotRecover() throws Exception {
+  void shouldReportWhenTheClusterDoesNotRecover() throws Exception {
     stage.whole = false;
 
     assertThat(injector.inject(fault(RehearsedFault.Variant.KILLED, true, 1)).recoveredMillis())

@@ -42,7 +42,7 @@ class FaultPlanTest {
   }
 
   @Test
-  void shouldLeaveOutWhatCannotBeDone() {
+  void shouldLeaveOutImpossibleFaults() {
     Set<RehearsedFault.Variant> possible =
         EnumSet.of(RehearsedFault.Variant.KILLED, RehearsedFault.Variant.TAIL_TORN);
 

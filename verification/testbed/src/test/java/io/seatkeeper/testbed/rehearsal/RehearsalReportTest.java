@@ -24,7 +24,7 @@ class RehearsalReportTest {
           new SaleTimeline.Second(20, 8, 4, 1_200));
 
   @Test
-  void shouldBeginWithWhatMachinesCompare() {
+  void shouldBeginWithTheMachineComparableFields() {
     JsonObject json = new JsonObject(report(List.of()).json());
 
     assertThat(json.fieldNames())
@@ -46,7 +46,7 @@ class RehearsalReportTest {
   }
 
   @Test
-  void shouldSayForHowLongNothingWasSoldAndWhen() {
+  void shouldReportTheTimeAndLengthOfSalePauses() {
     RehearsalReport report = report(List.of());
 
     assertThat(report.text()).contains("1.5 s, while n2 (leader) killed");
@@ -56,7 +56,7 @@ class RehearsalReportTest {
   }
 
   @Test
-  void shouldNotCallACountWellThatWasNotMade() {
+  void shouldNotReportSuccessWithoutACount() {
     JsonObject json = new JsonObject(report(List.of("The sale broke off.")).json());
 
     assertThat(json.getBoolean("ok")).isFalse();

@@ -26,7 +26,7 @@ class SaleTimelineTest {
   }
 
   @Test
-  void shouldNotCountTimeInWhichNobodyAsked() {
+  void shouldNotCountTimeWithoutRequests() {
     SaleTimeline timeline =
         new SaleTimeline(List.of(hold(0, 100), hold(5_000, 5_400), hold(5_400, 5_500)));
 
@@ -34,7 +34,7 @@ class SaleTimelineTest {
   }
 
   @Test
-  void shouldCountRefusedRequestsAsAskingAndNotAsAcknowledged() {
+  void shouldCountRejectedRequestsAsDemandButNotAsAcknowledged() {
     SaleTimeline timeline =
         new SaleTimeline(List.of(hold(0, 100), refused(1_000, 1_010), hold(4_000, 4_100)));
 
@@ -77,7 +77,7 @@ class SaleTimelineTest {
   }
 
   @Test
-  void shouldReadWhatASaleWrites() throws IOException {
+  void shouldReadTheHistoryThatASaleWrites() throws IOException {
     Instant start = Instant.parse("2026-05-01T18:00:00Z");
     Path history =
         Files.writeString(
@@ -101,7 +101,7 @@ class SaleTimelineTest {
   }
 
   @Test
-  void shouldSayWhichHistoryItCannotRead() throws IOException {
+  void shouldReportWhichHistoryItCannotRead() throws IOException {
     Path history = Files.writeString(folder.resolve("history"), "{\"history\":1}\n");
 
     assertThatExceptionOfType(IOException.class)

@@ -13,7 +13,7 @@ class UnexpectedNodeExitsTest {
   private final UnexpectedNodeExits exits = new UnexpectedNodeExits(stage, "n3");
 
   @Test
-  void shouldTellOnceOfANodeThatFoundSomethingWrong() {
+  void shouldReportOnceANodeThatExitedWithAFault() {
     stage.end("n2", "The state differs from the log's.");
 
     assertThat(exits.pollNewExits())

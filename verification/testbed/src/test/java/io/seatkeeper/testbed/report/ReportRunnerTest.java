@@ -24,7 +24,7 @@ class ReportRunnerTest {
   private final ReportRunner runner = new ReportRunner(false, output::add, progress::add);
 
   @Test
-  void shouldGoOnAfterAFailedBenchmark() throws InterruptedException {
+  void shouldContinueAfterAFailedBenchmark() throws InterruptedException {
     Benchmark broken =
         benchmark(
             "broken",

@@ -75,7 +75,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldReserveTakeAndReturnMoney() throws InterruptedException {
+  void shouldAuthoriseCaptureAndRefund() throws InterruptedException {
     String payment = reserved();
     assertThat(fakeStripeServer.reserved(ORDER)).isEqualTo(4500);
 
@@ -113,7 +113,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldReserveOnceForTwoNodesAndTwoCards() throws InterruptedException {
+  void shouldAuthoriseOnceForTwoNodesAndTwoCards() throws InterruptedException {
     String payment = reserved();
 
     Standing other =
@@ -124,7 +124,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldGoOnWhenTheBuyerHasApproved() throws InterruptedException {
+  void shouldContinueWhenTheBuyerHasApproved() throws InterruptedException {
     Card card = new Card(fakeStripeServer.token(FakeStripeCard.APPROVED));
     Standing asked = provider.authorise(charge(""), card);
     assertThat(asked).isInstanceOf(AwaitsBuyer.class);
@@ -148,7 +148,7 @@ class StripeProviderTest {
   @EnumSource(
       value = FailureMode.class,
       names = {"CUT_LINE", "BROKEN"})
-  void shouldFindOutWhatCameOfACallWithoutAnAnswer(FailureMode mood) throws InterruptedException {
+  void shouldResolveTheOutcomeOfACallWithoutAResponse(FailureMode mood) throws InterruptedException {
     String payment = reserved();
     // A call whose line is cut is repeated once by the JDK itself.
     fakeStripeServer.failNextCalls(mood, mood);
@@ -161,14 +161,14 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldComeAgainWhenStripeIsTooBusy() throws InterruptedException {
+  void shouldRetryWhenStripeIsTooBusy() throws InterruptedException {
     fakeStripeServer.failNextCalls(FailureMode.TOO_BUSY, FailureMode.TOO_BUSY);
 
     assertThat(pay(FakeStripeCard.GOOD)).isInstanceOf(Authorised.class);
   }
 
   @Test
-  void shouldTellThatMoneyIsTakenThatWasToBeGivenUp() throws InterruptedException {
+  void shouldReportACaptureWhenVoidingComesTooLate() throws InterruptedException {
     String payment = reserved();
     node().capture(charge(payment));
 
@@ -190,7 +190,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldSayThatARefundIsUnderWay() throws InterruptedException {
+  void shouldReportThatARefundIsUnderWay() throws InterruptedException {
     String payment = ((Authorised) pay(FakeStripeCard.REFUNDED_LATER)).payment();
     provider.capture(charge(payment));
 
@@ -278,7 +278,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldReturnNothingWithAKeyThatLacksTheRight() throws InterruptedException {
+  void shouldRefundNothingWithAKeyThatLacksThePermission() throws InterruptedException {
     String payment = reserved();
     provider.capture(charge(payment));
     fakeStripeServer.restrictKey(true);
@@ -299,7 +299,7 @@ class StripeProviderTest {
   }
 
   @Test
-  void shouldKnowNothingOfWhatTheShopTook() throws InterruptedException {
+  void shouldReportAShopsOwnPaymentAsUnknownWithoutACall() throws InterruptedException {
     assertThat(provider.find(charge("charge-17"))).isEqualTo(new Unknown());
     assertThat(fakeStripeServer.calls()).isEmpty();
   }

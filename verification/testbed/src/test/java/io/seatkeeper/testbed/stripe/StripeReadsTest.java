@@ -71,7 +71,7 @@ class StripeReadsTest {
   }
 
   @Test
-  void shouldAskOnOneNodeAndSeldomWhenNothingWasBegun() throws IOException {
+  void shouldPollOnOneNodeAndRarelyWhileNoPaymentWasBegun() throws IOException {
     try (Node other = Node.start(new Duty(false, true));
         Node idle = Node.start(new Duty(true, false));
         Node busy = Node.start(new Duty(true, true))) {

@@ -20,7 +20,7 @@ class YearsBenchTest {
 
   @Test
   @Tag("integration")
-  void shouldWriteAHistoryThatAnswersEveryTimedRequest(@TempDir Path folder) throws Exception {
+  void shouldWriteAHistoryThatServesEveryTimedRequest(@TempDir Path folder) throws Exception {
     try (YearsNodeProcess node = YearsNodeProcess.start(folder, Duration.ZERO)) {
       BlockingApiClient client = node.awaitReady();
 

@@ -29,7 +29,7 @@ class RedirectPollsTest {
   }
 
   @Test
-  void shouldLeaveTheNewsToAWebhookThatWorks() {
+  void shouldDeferPollsWhileTheWebhookWorks() {
     polls.onWebhook();
 
     assertThat(polls.defers(AT_BANK)).isTrue();

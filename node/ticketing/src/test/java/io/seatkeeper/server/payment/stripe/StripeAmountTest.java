@@ -32,7 +32,7 @@ class StripeAmountTest {
     "EUR, 49, below Stripe's minimum",
     "HUF, 17499, below Stripe's minimum"
   })
-  void shouldSayWhatStripeCannotTake(String currency, long minorUnits, String said) {
+  void shouldReportAmountsThatStripeRejects(String currency, long minorUnits, String said) {
     assertThat(StripeAmount.validate(currency, minorUnits)).contains(said);
   }
 
@@ -49,7 +49,7 @@ class StripeAmountTest {
     "LAK, 2000000000",
     "UZS, 1200000000"
   })
-  void shouldTakeTheRest(String currency, long minorUnits) {
+  void shouldAcceptValidAmounts(String currency, long minorUnits) {
     assertThat(StripeAmount.validate(currency, minorUnits)).isNull();
   }
 }

@@ -57,14 +57,14 @@ class StripeKeysTest {
         "secret: sk_live_a;publishable: pk_live_b;private: x | Line 3",
         "secret: sk_live_a;publishable: pk_live_b;webhook: we_1 | begin with whsec_",
       })
-  void shouldSayWhatIsWrongWithAFile(String lines, String said) {
+  void shouldReportAnInvalidFile(String lines, String said) {
     assertThatThrownBy(() -> read(lines.replace(";", "\n")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(said);
   }
 
   @Test
-  void shouldSayThatAFileIsInNoEncodingThatItKnows() throws IOException {
+  void shouldReportAFileInAnUnknownEncoding() throws IOException {
     Path file = folder.resolve("keys");
     Files.write(file, "secret: ä".getBytes(UTF_16));
 

@@ -25,24 +25,24 @@ class StripeSignatureTest {
   }
 
   @Test
-  void shouldTakeWhatOneOfTheSecretsHasSigned() {
+  void shouldAcceptASignatureByAnyOfTheSecrets() {
     assertThat(fault(HEADER, SIGNED, "whsec_b", "whsec_a")).isNull();
   }
 
   @Test
-  void shouldTakeOneOfSeveralSignatures() {
+  void shouldAcceptOneOfSeveralSignatures() {
     String rolled = "t=" + SIGNED + ", v0=1, v1=" + "0".repeat(64) + ", v1=" + RIGHT + ", x=1";
 
     assertThat(fault(rolled, SIGNED + 300, "whsec_a")).isNull();
   }
 
   @Test
-  void shouldRefuseWhatWasSignedLongAgo() {
+  void shouldRejectAnOldSignature() {
     assertThat(fault(HEADER, SIGNED + 301, "whsec_a")).contains("five minutes");
   }
 
   @Test
-  void shouldRefuseABodyThatWasWrittenAnew() {
+  void shouldRejectAReserialisedBody() {
     byte[] same = new String(BODY, UTF_8).replace("é", "\\u00e9").getBytes(UTF_8);
 
     assertThat(StripeSignature.verify(HEADER, same, List.of("whsec_a"), SIGNED))
@@ -50,7 +50,7 @@ class StripeSignatureTest {
   }
 
   @Test
-  void shouldSayThatThereIsNoSecret() {
+  void shouldReportThatThereIsNoSecret() {
     assertThat(fault(HEADER, SIGNED)).contains("has no signing secret");
   }
 
@@ -58,7 +58,7 @@ class StripeSignatureTest {
   @CsvSource(
       delimiter = '|',
       value = {" | missing", "t=1790000000 | missing", "v1=00 | missing", "t=x,v1=00 | missing"})
-  void shouldSayWhatAHeaderLacks(@Nullable String header, String said) {
+  void shouldReportTheMissingPartOfAHeader(@Nullable String header, String said) {
     assertThat(fault(header, SIGNED, "whsec_a")).contains(said);
   }
 }

@@ -19,7 +19,7 @@ class WebsiteTest {
     "xn--strae-oqa.example, https://xn--strae-oqa.example",
     "www.example, https://www.example"
   })
-  void shouldReadWhatPeopleTypeOrPaste(String typed, String canonical) {
+  void shouldParseTypedOrPastedAddresses(String typed, String canonical) {
     assertThat(Website.parse(typed).map(Website::canonical)).contains(canonical);
   }
 
@@ -40,7 +40,7 @@ class WebsiteTest {
         "example.org:70000",
         "straße.example"
       })
-  void shouldRejectWhatIsNotOneWebsite(String typed) {
+  void shouldRejectAnythingButOneWebsite(String typed) {
     assertThat(Website.parse(typed)).isEmpty();
   }
 

@@ -12,7 +12,7 @@ class EventCalendarFeedsTest {
   private static final Instant CREATED = Instant.parse("2026-12-01T10:00:00Z");
 
   @Test
-  void shouldTellCalendarsWhichEntryIsNewer() {
+  void shouldMarkTheNewerCalendarEntry() {
     PublicEventListing moved =
         new PublicEventListing(
             "gala",

@@ -102,7 +102,7 @@ class LiveReloadFilesTest {
   }
 
   @Test
-  void shouldSayATextAsItIsNow() throws Exception {
+  void shouldServeTheCurrentText() throws Exception {
     Path english = write("text/languages/en.json", "{\"line.title\": \"First\"}");
     page.enableLiveReload(folder);
     assertThat(get("/page/texts/en/line.js", "none").body()).contains("First");
@@ -122,7 +122,7 @@ class LiveReloadFilesTest {
   }
 
   @Test
-  void shouldSendWhatTheFolderDoesNotHaveFromTheProgram() throws Exception {
+  void shouldFallBackToBuiltInFilesThatTheFolderLacks() throws Exception {
     page.enableLiveReload(folder);
 
     assertThat(get("/page/map-words.js", "none").statusCode()).isEqualTo(200);

@@ -85,7 +85,7 @@ class PageFilesTest {
   }
 
   @Test
-  void shouldAnswerAKnownFileWithNotModified() {
+  void shouldRespondNotModifiedForAKnownFile() {
     HttpResponse<byte[]> first = PAGE.get("/page/page.css");
 
     assertThat(header(first, "cache-control")).contains("max-age=0, s-maxage=10");
@@ -109,14 +109,14 @@ class PageFilesTest {
   }
 
   @Test
-  void shouldLetNobodyKeepTextsThatAreOthersThanTheirAddressSays() {
+  void shouldNotCacheTextsUnderAnOutdatedVersion() {
     assertThat(header(PAGE.get("/page/texts/en/page-seats.js?v=older"), "cache-control"))
         .contains("max-age=0");
   }
 
   /** Its modules would not fit those that the page has already. */
   @Test
-  void shouldNotAnswerForTheFolderOfAnotherRelease() {
+  void shouldNotServeTheFolderOfAnotherRelease() {
     HttpResponse<byte[]> answer = PAGE.get("/page/0123456789ab/main.js");
 
     assertThat(answer.statusCode()).isEqualTo(404);
@@ -134,7 +134,7 @@ class PageFilesTest {
   }
 
   @Test
-  void shouldCompressForThoseWhoTakeIt() throws Exception {
+  void shouldCompressForClientsThatAcceptIt() throws Exception {
     HttpResponse<byte[]> plain = PAGE.get("/page/seatkeeper-list.js");
     HttpResponse<byte[]> compressed =
         PAGE.send(PAGE.request("/page/seatkeeper-list.js").header("accept-encoding", "br, gzip"));
@@ -173,7 +173,7 @@ class PageFilesTest {
   /** It would not know the files of the next release. */
   @ParameterizedTest
   @ValueSource(strings = {"/o/show/K7Q2-9XFD", "/o/show/K7Q2-9XFD/12-0", "/door"})
-  void shouldNameNoContentWhereAServiceWorkerKeepsThePage(String document) {
+  void shouldUseUnversionedUrlsWhereAServiceWorkerCachesThePage(String document) {
     assertThat(text(PAGE.get(document))).doesNotContain("?v=", StaticFiles.BUILT_IN.folder());
   }
 }

@@ -56,7 +56,7 @@ class PageHandlerTest {
         "/o/show/K7Q2-9XFD | fr | - | fr",
         "/admin | fr | - | fr"
       })
-  void shouldAnswerInTheVisitorsLanguage(
+  void shouldRespondInTheVisitorsLanguage(
       String path, @Nullable String accepted, @Nullable String cookie, String language) {
     HttpRequest.Builder request = PAGE.request(path);
     if (accepted != null) {
@@ -84,7 +84,7 @@ class PageHandlerTest {
   }
 
   @Test
-  void shouldWordWhatADocumentItselfSays() {
+  void shouldTranslateTheStaticTextsOfADocument() {
     String stranger = text(PAGE.get("/e/big-show?lang=fr&shop=https://other.example"));
 
     assertThat(stranger)
@@ -122,7 +122,7 @@ class PageHandlerTest {
   }
 
   @Test
-  void shouldShowTheLineBeforeAShopsOwnPageWhoeverSellsThere() {
+  void shouldShowTheLineBeforeAShopsOwnPageInALiveWorkspace() {
     assertThat(text(PAGE.get("/e/live-show?shop=https%3A%2F%2Fshop.example%2F%22gala%22")))
         .contains(
             "<waiting-line event=\"live-show\" key=\"pk_live_line\""
@@ -141,12 +141,12 @@ class PageHandlerTest {
   }
 
   @Test
-  void shouldSayThatAnEventIsUnknownBeforeItSendsAnybodyToAShop() {
+  void shouldReportAnUnknownEventBeforeRedirectingToAShop() {
     assertThat(text(PAGE.get("/e/nothing?shop=https://shop.example/gala"))).contains("<seat-page");
   }
 
   @Test
-  void shouldLeadToItsOwnSite() {
+  void shouldAllowARedirectToItsOwnSite() {
     assertThat(PAGE.get("/e/show?shop=http://127.0.0.1:" + PAGE.port() + "/gala").statusCode())
         .isEqualTo(302);
   }
@@ -201,7 +201,7 @@ class PageHandlerTest {
   }
 
   @Test
-  void shouldSayWhomToAskForALostOrderWhereNoMailIsSent() {
+  void shouldNameAContactForLostOrdersWhenNoMailIsSent() {
     HttpResponse<byte[]> page = PAGE.get("/orders");
 
     assertThat(page.statusCode()).isEqualTo(200);
@@ -253,7 +253,7 @@ class PageHandlerTest {
   }
 
   @Test
-  void shouldAnswerHeadWithoutABody() {
+  void shouldRespondToHeadWithoutABody() {
     HttpResponse<byte[]> head =
         PAGE.send(PAGE.request("/page/page.css").method("HEAD", BodyPublishers.noBody()));
 
@@ -275,13 +275,13 @@ class PageHandlerTest {
         "/webjars/lit/",
         "/nowhere"
       })
-  void shouldAnswerOtherPathsWithNotFound(String path) throws Exception {
+  void shouldRespondNotFoundForOtherPaths(String path) throws Exception {
     assertThat(statusLine("GET " + path)).contains(" 404 ");
   }
 
   @ParameterizedTest
   @CsvSource({"/e/show?from=100%, 200", "/e/show?shop=100%, 403", "/e/show?shop=%zz&a=b, 403"})
-  void shouldAnswerWhereNobodyCanReadTheQuery(String path, String status) throws Exception {
+  void shouldRespondToAMalformedQuery(String path, String status) throws Exception {
     assertThat(statusLine("GET " + path)).contains(" " + status + " ");
   }
 
@@ -294,7 +294,7 @@ class PageHandlerTest {
   }
 
   @Test
-  void shouldOnlyBeRead() {
+  void shouldAllowOnlyReadMethods() {
     HttpResponse<byte[]> posted =
         PAGE.send(PAGE.request("/e/show").POST(BodyPublishers.ofString("x")));
 

@@ -143,7 +143,7 @@ class PageTextsTest {
   }
 
   @Test
-  void shouldHaveEveryTextThatAPageAsksFor() {
+  void shouldHaveEveryTextThatAPageUses() {
     assertThat(UNCLEAR).as("calls that do not name their text in quotation marks").isEmpty();
     assertThat(without(ASKED, names("en"))).as("asked for, and not in en.json").isEmpty();
     assertThat(FAMILIES)
@@ -152,7 +152,7 @@ class PageTextsTest {
   }
 
   @Test
-  void shouldWordOnlyRefusalsThatThereAre() {
+  void shouldHaveTextsOnlyForExistingRejections() {
     Set<String> refusals = new TreeSet<>();
     Stream.of(Rejection.values()).forEach(rejection -> refusals.add("refused.why." + rejection));
     Stream.of(ProblemCode.values()).forEach(code -> refusals.add("refused.why." + code));
@@ -163,7 +163,7 @@ class PageTextsTest {
   }
 
   @Test
-  void shouldHaveNoTextThatNoPageAsksFor() {
+  void shouldHaveNoUnusedText() {
     assertThat(without(names("en"), ASKED))
         .as("in en.json, and nobody asks for it")
         .allMatch(name -> FAMILIES.stream().anyMatch(name::startsWith));
@@ -171,7 +171,7 @@ class PageTextsTest {
 
   @ParameterizedTest
   @MethodSource("languages")
-  void shouldSayTheSameInEveryLanguage(String language) throws IOException {
+  void shouldHaveTheSameTextsInEveryLanguage(String language) throws IOException {
     Map<String, Map<String, String>> english = TranslationFiles.read("en");
     Map<String, Map<String, String>> texts = TranslationFiles.read(language);
     listMissing(language, english, texts);
@@ -205,7 +205,7 @@ class PageTextsTest {
   }
 
   @Test
-  void shouldSayInEnglishWhatALanguageLacks() {
+  void shouldFallBackToEnglishForMissingTexts() {
     PageTexts texts =
         new PageTexts(language -> {
           NavigableMap<String, Map<String, String>> all = TranslationFiles.read(language);
@@ -236,7 +236,7 @@ class PageTextsTest {
   }
 
   @Test
-  void shouldSayTheOriginalWhereAnOwnTextHasOtherForms() {
+  void shouldUseTheOriginalWhenACustomTextHasOtherForms() {
     PageTexts texts = new PageTexts();
 
     texts.setOverrides(

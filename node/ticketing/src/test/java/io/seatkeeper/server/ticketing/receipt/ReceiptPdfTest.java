@@ -51,7 +51,7 @@ class ReceiptPdfTest {
   }
 
   @Test
-  void shouldGoOnOnTheNextSheet() throws IOException {
+  void shouldContinueOnTheNextSheet() throws IOException {
     ReceiptLine[] lines =
         IntStream.range(0, 100).mapToObj(seat -> line("A-" + seat)).toArray(ReceiptLine[]::new);
 
@@ -62,7 +62,7 @@ class ReceiptPdfTest {
   }
 
   @Test
-  void shouldNameNoTaxWhereNoneIsTold() throws IOException {
+  void shouldShowNoTaxWhenNoneIsSet() throws IOException {
     ParsedPdf pdf = print(line("A-1"));
 
     assertThat(pdf.text()).contains("Total", "Paid in cash.").doesNotContain("VAT", "Net");

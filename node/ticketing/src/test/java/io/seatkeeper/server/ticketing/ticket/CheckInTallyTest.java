@@ -124,7 +124,7 @@ class CheckInTallyTest {
   }
 
   @Test
-  void shouldKeepWhichPaperFirstHadEachScan() {
+  void shouldKeepTheFirstDocumentRevisionOfEachScan() {
     List<Long> revisions = List.of(128L, 128L, 129L, 1L << 40, 1L << 40);
     ScanChunk chunk = new ScanChunk("A", Collections.nCopies(6, scan(1, 10, Step.IN)), revisions);
 
@@ -132,7 +132,7 @@ class CheckInTallyTest {
   }
 
   @Test
-  void shouldTakeNoOtherTextForAScan() {
+  void shouldNotMistakeOtherTextForAScan() {
     String right = scan(1, 10, Step.IN).toBase64();
 
     assertThat(Scan.parse(right.substring(1))).isNull();

@@ -21,7 +21,7 @@ class TicketCodeTest {
           4_000_000_000L);
 
   @Test
-  void shouldReadWhatItSigned() {
+  void shouldRoundTripASignedCode() {
     String digits = CODE.signed(KEY);
 
     assertThat(digits).matches("1[0-9]{200}");
@@ -65,7 +65,7 @@ class TicketCodeTest {
   }
 
   @Test
-  void shouldKnowWhatIsNoCode() {
+  void shouldDetectMalformedCodes() {
     String digits = CODE.signed(KEY);
 
     assertThat(

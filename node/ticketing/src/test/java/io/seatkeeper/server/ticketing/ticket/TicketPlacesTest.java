@@ -32,7 +32,7 @@ class TicketPlacesTest {
   }
 
   @Test
-  void shouldLeaveTheOthersTicketsAsTheyAreWhenOneIsGivenBack() {
+  void shouldKeepTheOtherTicketsWhenOneIsReturned() {
     OrderLine adult = line(FLOOR, 1, "adult");
     OrderLine child = line(FLOOR, 2, "child");
 
@@ -43,7 +43,7 @@ class TicketPlacesTest {
   }
 
   @Test
-  void shouldSayWhatAnEarlierReleaseCalledATicket() {
+  void shouldReportTheTicketNameOfAnEarlierRelease() {
     OrderLine adult = line(FLOOR, 1, "adult");
     OrderLine child = line(FLOOR, 1, "child");
 
@@ -76,7 +76,7 @@ class TicketPlacesTest {
   }
 
   @Test
-  void shouldForgetTheMoveOfWhoCameBack() {
+  void shouldDropTheMoveOfAGuestWhoMovedBack() {
     OrderLine first = line(1, 1, "");
     OrderLine second = line(2, 1, "");
 

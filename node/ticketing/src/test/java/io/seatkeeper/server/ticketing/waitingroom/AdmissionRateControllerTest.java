@@ -37,7 +37,7 @@ class AdmissionRateControllerTest {
   }
 
   @Test
-  void shouldLetInNoMoreThanThereArePlacesFor() {
+  void shouldAdmitNoMoreThanThereArePlacesFor() {
     free = 30;
 
     for (int second = 0; second < 60; second++) {
@@ -49,7 +49,7 @@ class AdmissionRateControllerTest {
   }
 
   @Test
-  void shouldLetOthersTryWhereThoseInsideTakeNothingMore() {
+  void shouldAdmitOthersWhenAdmittedVisitorsHoldNothingMore() {
     free = 30;
     second(1, true, AdmissionPolicy.ADAPTIVE);
     served = inside;
@@ -71,7 +71,7 @@ class AdmissionRateControllerTest {
   }
 
   @Test
-  void shouldLetMoreInWhileHoldsAreQuickAndFewerWhenNot() {
+  void shouldAdmitMoreWhileHoldsAreQuickAndFewerWhenNot() {
     for (int second = 0; second < 60; second++) {
       second(1, true, AdmissionPolicy.ADAPTIVE);
     }
@@ -88,7 +88,7 @@ class AdmissionRateControllerTest {
   }
 
   @Test
-  void shouldLetMoreInWhereEverybodyIsQuicklyDone() {
+  void shouldAdmitMoreWhenEverybodyFinishesQuickly() {
     for (int second = 0; second < 60; second++) {
       inside = 0;
       second(1, true, AdmissionPolicy.ADAPTIVE);

@@ -17,13 +17,13 @@ class DrandBeaconTest {
   private static final long MADE_MILLIS = Instant.parse("2023-08-23T15:59:24Z").toEpochMilli();
 
   @Test
-  void shouldBelieveARoundOfQuicknet() {
+  void shouldVerifyARoundOfQuicknet() {
     assertThat(DrandBeacon.QUICKNET.isValidSignature(1000, ROUND_1000)).isTrue();
     assertThat(DrandBeacon.QUICKNET.wallMillisOf(1000)).isEqualTo(MADE_MILLIS);
   }
 
   @Test
-  void shouldBelieveNothingElse() {
+  void shouldRejectInvalidSignatures() {
     byte[] nowhere = new byte[48];
     nowhere[0] = (byte) 0xC0;
 

@@ -31,7 +31,7 @@ class DrandClientTest {
   }
 
   @Test
-  void shouldKnowOtherRelaysOnlyForTheDefaultAddress() {
+  void shouldUseOtherRelaysOnlyForTheDefaultAddress() {
     DrandBeacon quicknet = DrandBeacon.QUICKNET;
     String chain = quicknet.url().substring(quicknet.url().lastIndexOf('/'));
     DrandBeacon mirror = new DrandBeacon("https://mirror.example", quicknet.publicKey(), 1, 3);

@@ -45,7 +45,7 @@ class QueueJoinBatcherTest {
   }
 
   @Test
-  void shouldTakeNobodyWhenItIsClosed() {
+  void shouldRejectJoinsWhenClosed() {
     QueueJoinBatcher batcher = intake();
     batcher.close();
 

@@ -23,26 +23,26 @@ class QueueSpeedEstimatorTest {
   }
 
   @Test
-  void shouldKnowNothingInTheFirstSecondsAndWhileNobodyIsCalled() {
+  void shouldHaveNoEstimateAtFirstAndWhileNobodyIsCalled() {
     assertThat(after(9, 10)).isNull();
     called = 0;
     assertThat(after(60, 0)).isNull();
   }
 
   @Test
-  void shouldTellARangeAroundASteadyPace() {
+  void shouldEstimateARangeAroundASteadyPace() {
     assertThat(after(120, 10)).isEqualTo(new Range(450, 750));
   }
 
   @Test
-  void shouldReachFromTheLastMinuteToTheLastFive() {
+  void shouldSpanThePacesOfTheLastOneAndFiveMinutes() {
     after(240, 10);
 
     assertThat(after(60, 2)).isEqualTo(new Range(90, 630));
   }
 
   @Test
-  void shouldBeginAnewWhereFewerAreCalledThanBefore() {
+  void shouldResetWhenTheCalledCountFalls() {
     after(120, 10);
     called = 5;
 

@@ -114,7 +114,7 @@ class ClusterHealthChecksTest {
   }
 
   @Test
-  void shouldFindNothingInAClusterThatIsWell() {
+  void shouldFindNothingInAHealthyCluster() {
     assertThat(checks()).isEmpty();
   }
 
@@ -126,7 +126,7 @@ class ClusterHealthChecksTest {
   }
 
   @Test
-  void shouldNotTakeTheWordOfALeaderThatIsGone() {
+  void shouldIgnoreTheReportOfALeaderThatIsGone() {
     nodes.set(0, known(node("n1", false, false, ROOM), copy("leader", 5_000, "a")));
 
     assertThat(checks()).extracting(Check::check).containsExactly("no-leader", "member-silent");
@@ -152,28 +152,28 @@ class ClusterHealthChecksTest {
   }
 
   @Test
-  void shouldFindACopyThatLacksMuch() {
+  void shouldFindAReplicaThatLagsFarBehind() {
     nodes.set(2, known(nodes.getLast().node(), copy("follower", 3_999, "b")));
 
     assertFound("replica-lags", Severity.WARNING, "n3", "n3 is 1,001 entries behind on s1");
   }
 
   @Test
-  void shouldFindCopiesThatDifferAtTheSameEntry() {
+  void shouldFindReplicasThatDifferAtTheSameEntry() {
     nodes.set(1, known(nodes.get(1).node(), copy("follower", 5_000, "c")));
 
     assertFound("state-differs", Severity.CRITICAL, "s1", "n1 and n2 have diverging states of s1");
   }
 
   @Test
-  void shouldFindAMemberThatIsNotHeard() {
+  void shouldFindAnUnreachableMember() {
     nodes.set(2, known(node("n3", false, false, ROOM), copy("follower", 4_990, "b")));
 
     assertFound("member-silent", Severity.WARNING, "n3", "not responded for 42 s");
   }
 
   @Test
-  void shouldFindANodeThatIsNotReadyUnlessItWasToldToDrain() {
+  void shouldFindANodeThatIsNotReadyUnlessItIsDraining() {
     nodes.set(1, known(node("n2", true, false, true, true, ROOM), copy("follower", 5_000, "a")));
     nodes.set(2, known(node("n3", true, false, ROOM), copy("follower", 4_990, "b")));
 
@@ -205,7 +205,7 @@ class ClusterHealthChecksTest {
   }
 
   @Test
-  void shouldSaySoOfTheCopyOfANodeThatSaysNothingMoreOfItself() {
+  void shouldFindNothingForANodeThatReportsNoReplicas() {
     nodes.set(2, new NodeReplicas(nodes.getLast().node(), List.of()));
 
     assertThat(checks()).isEmpty();

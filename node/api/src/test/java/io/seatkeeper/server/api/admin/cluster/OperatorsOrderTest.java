@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class OperatorsOrderTest {
   @Test
-  void shouldNotKnowWhatBecameOfAnOrderThatNobodyAnswered() {
+  void shouldReportAnUnknownOutcomeForAnOrderWithoutAResponse() {
     Runnable order =
         () -> {
           throw new PeerUnreachableException("n2 does not answer.", new TimeoutException());
@@ -23,7 +23,7 @@ class OperatorsOrderTest {
   }
 
   @Test
-  void shouldSayThatAnOrderWasRefused() {
+  void shouldReportThatAnOrderWasRejected() {
     Runnable order =
         () -> {
           throw new PeerRefusedException("n2 is behind.");

@@ -51,7 +51,7 @@ class ReadinessTest {
   }
 
   @Test
-  void shouldLeaveBuyersToOthersWhileItLacksWhatTheyHave() {
+  void shouldLeaveBuyersToOtherNodesWhileItLags() {
     Readiness readiness = Readiness.of(List.of(WELL, LACKING), List.of());
 
     assertThat(readiness.serving()).isFalse();

@@ -33,7 +33,7 @@ class CachedResponseTest {
   }
 
   @Test
-  void shouldOpenWhatWasSealed() throws Exception {
+  void shouldDecryptASealedResponse() throws Exception {
     byte[] key = new byte[32];
 
     assertThat(EncryptedResponse.decrypt(EncryptedResponse.encrypt(ANSWER, key), key))
@@ -41,7 +41,7 @@ class CachedResponseTest {
   }
 
   @Test
-  void shouldNotOpenWithAnotherKey() throws Exception {
+  void shouldNotDecryptWithAnotherKey() throws Exception {
     byte[] key = new byte[32];
     byte[] sealed = EncryptedResponse.encrypt(ANSWER, key);
     key[0] = 1;
@@ -51,7 +51,7 @@ class CachedResponseTest {
   }
 
   @Test
-  void shouldEvictWhatHasExpired() {
+  void shouldEvictExpiredResponses() {
     assertThat(evicted(2, 10, 100)).containsExactly(1L);
   }
 

@@ -46,7 +46,7 @@ class StoredDataTest {
     "staff/grants, grants, false",
     "taxes/1984, 1984, false"
   })
-  void shouldTellAnEventsDocumentsFromThoseNamedLikeIt(String document, String event, boolean own) {
+  void shouldDistinguishAnEventsDocumentsFromSimilarlyNamedOnes(String document, String event, boolean own) {
     assertThat(StoredData.KINDS.belongsToEvent(document, event)).isEqualTo(own);
   }
 

@@ -22,13 +22,13 @@ class ExampleCompleterTest {
       """;
 
   @Test
-  void shouldAddWhatEveryAnswerHasAsItIsWhenNobodyHasSetIt() {
+  void shouldAddRequiredResponseFieldsWithTheirDefaults() {
     assertThat(completed("{\"name\":\"Gala\",\"place\":{}}"))
         .isEqualTo("[{\"name\":\"Gala\",\"place\":{\"town\":\"\"},\"age\":0,\"listed\":false}]");
   }
 
   @Test
-  void shouldLeaveAnObjectThatIsMissingToWhoWritesTheExample() {
+  void shouldNotAddAMissingObjectToAnExample() {
     assertThat(completed("{}")).doesNotContain("place");
   }
 

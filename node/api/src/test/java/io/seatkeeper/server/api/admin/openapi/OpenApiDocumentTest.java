@@ -85,7 +85,7 @@ class OpenApiDocumentTest {
 
   @ParameterizedTest
   @MethodSource("files")
-  void shouldSayEachNameOnceInAFile(Path file) throws IOException {
+  void shouldHaveNoDuplicateNamesInAFile(Path file) throws IOException {
     try (JsonParser parser =
         JsonFactory.builder()
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

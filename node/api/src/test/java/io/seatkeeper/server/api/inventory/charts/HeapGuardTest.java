@@ -47,7 +47,7 @@ class HeapGuardTest {
   }
 
   @Test
-  void shouldTakeWhatHasRoom() {
+  void shouldAcceptAnImportThatFits() {
     heap.used = 100 * MIB;
 
     assertThatCode(() -> guard.requireFreeBytes(100 * MIB)).doesNotThrowAnyException();
@@ -73,7 +73,7 @@ class HeapGuardTest {
   }
 
   @Test
-  void shouldRefuseWhatHasNoRoom() {
+  void shouldRejectAnImportThatDoesNotFit() {
     heap.used = 250 * MIB;
     heap.lastNeeded = 250 * MIB;
     heap.needed = 200 * MIB;
@@ -106,7 +106,7 @@ class HeapGuardTest {
   }
 
   @Test
-  void shouldRejectOrdersThatWouldFillTheHeapAndSayHowManyFit() {
+  void shouldRejectOrdersThatWouldFillTheHeapAndReportHowManyFit() {
     fillTo(117 * MIB);
 
     assertThatThrownBy(() -> guard.newReservation().resize(120 * MIB, MIB, "orders"))
@@ -114,7 +114,7 @@ class HeapGuardTest {
   }
 
   @Test
-  void shouldCountWhatWasStoredSinceTheLastCollection() {
+  void shouldCountDataStoredSinceTheLastCollection() {
     fillTo(200 * MIB);
     HeapGuard.Reservation reservation = guard.newReservation();
     heap.lastNeeded = 30 * MIB;

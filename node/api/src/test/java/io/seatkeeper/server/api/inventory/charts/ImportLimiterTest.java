@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class ImportLimiterTest {
   @Test
-  void shouldReadOutsideOfTheThreadsThatRequestsShare() throws Exception {
+  void shouldReadOutsideTheSharedRequestThreads() throws Exception {
     assertThat(ImportLimiter.<Boolean>runOnOwnThread(() -> Thread.currentThread().isVirtual()))
         .isFalse();
   }

@@ -29,7 +29,7 @@ class VenueJsonCacheTest {
   }
 
   @Test
-  void shouldKeepOneOfThoseThatFillTheHeap() {
+  void shouldKeepOnlyOneVenueThatFillsTheHeap() {
     VenueJsonCache cache = new VenueJsonCache(1_000);
 
     ask(cache, 10);

@@ -35,7 +35,7 @@ class UnscopedLookupsTest {
       List.of("EventHomes", "EventShardAssigner", "ReceiptNumbers");
 
   @Test
-  void shouldLookInEveryWorkspaceOnlyWhereItWasDecided() throws IOException {
+  void shouldSearchAllWorkspacesOnlyInApprovedClasses() throws IOException {
     assertThat(classesWith("\\bWorkspaceScope\\.[aA]ny\\b"))
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(PUBLIC, NAMED_FROM_OUTSIDE, UNIQUE_NAMES).flatMap(List::stream).toList());

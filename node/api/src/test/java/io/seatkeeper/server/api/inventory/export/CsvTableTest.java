@@ -20,14 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CsvTableTest {
   @Test
-  void shouldEndRowsAndSeparateCellsAsTheStandardSays() {
+  void shouldEndRowsAndSeparateCellsPerTheStandard() {
     byte[] text = new CsvTable().headerRow("a", "", "c").cell(7).cell("x").endRow().drainBytes();
 
     assertThat(text).asString(UTF_8).isEqualTo("a,,c\r\n7,x\r\n");
   }
 
   @Test
-  void shouldQuoteWhatWouldEndACell() {
+  void shouldQuoteCellsThatContainDelimiters() {
     byte[] text =
         new CsvTable().headerRow("a,b", "say \"yes\"", "two\nlines", "plain").drainBytes();
 
@@ -108,7 +108,7 @@ class CsvTableTest {
   }
 
   @Test
-  void shouldPointAmountsAsTheirCurrencyDoes() {
+  void shouldFormatAmountsWithTheDecimalsOfTheirCurrency() {
     byte[] text =
         new CsvTable()
             .amountCell(6650, 2)

@@ -71,7 +71,7 @@ class XlsxTableTest {
   }
 
   @Test
-  void shouldTellTimesAsClocksAtTheVenueDo() throws IOException {
+  void shouldWriteTimesInTheVenuesTimeZone() throws IOException {
     XlsxTable table = new XlsxTable("Orders", ZoneId.of("Europe/Zurich"));
     table.headerRow("opened" + table.timeZoneSuffix());
     table.timeCell(Instant.parse("2026-07-01T18:30:05.900Z").toEpochMilli()).endRow();
@@ -84,7 +84,7 @@ class XlsxTableTest {
   }
 
   @Test
-  void shouldKeepItsHeadInViewAndColumnsAsWideAsTheirTexts(@TempDir Path folder)
+  void shouldFreezeTheHeaderAndFitColumnsToTheirTexts(@TempDir Path folder)
       throws IOException {
     XlsxTable table = utc().headerRow("place").cell("Block 104, row 12, seat 14").endRow();
     Path file = Files.write(folder.resolve("orders.xlsx"), table.finish());
@@ -97,7 +97,7 @@ class XlsxTableTest {
   }
 
   @Test
-  void shouldGoOnOnAnotherSheetWhenOneIsFull() throws IOException {
+  void shouldContinueOnAnotherSheetWhenOneIsFull() throws IOException {
     XlsxTable table = new XlsxTable("Orders", ZoneOffset.UTC, 3).headerRow("number");
     for (int number = 1; number <= 4; number++) {
       table.cell(number).endRow();
@@ -112,7 +112,7 @@ class XlsxTableTest {
   }
 
   @Test
-  void shouldGiveAwayWhatItHasWhileItGrows() throws IOException {
+  void shouldStreamRowsWhileTheTableGrows() throws IOException {
     XlsxTable table = utc().headerRow("order", "total");
     ByteArrayOutputStream file = new ByteArrayOutputStream();
     int largest = 0;

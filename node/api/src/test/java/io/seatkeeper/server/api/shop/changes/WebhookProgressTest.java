@@ -61,7 +61,7 @@ class WebhookProgressTest {
   }
 
   @Test
-  void shouldLeaveChangesInTheirTrailsAndAskWithOneWhileManyWait() {
+  void shouldLeaveABacklogInTheAuditLogsAndProbeWithOneChange() {
     WebhookProgress full = full();
 
     assertThat(full.freeRetryCapacity(Set.copyOf(ChangeTypeFilter.ALL))).isZero();
@@ -70,7 +70,7 @@ class WebhookProgressTest {
   }
 
   @Test
-  void shouldSendAllThatWaitsOnceTheAddressIsBack() {
+  void shouldSendTheBacklogOnceTheAddressIsBack() {
     WebhookProgress full = full();
     Parcel arrived =
         full.dueRetries(START + 30_000)
@@ -104,7 +104,7 @@ class WebhookProgressTest {
   }
 
   @Test
-  void shouldGiveUpWhatIsNotWantedAnyMore() {
+  void shouldDropChangesThatAreNoLongerSubscribed() {
     assertThat(full().unblockRetryQueue(interest("scan.in")).pendingDeliveries()).isEmpty();
   }
 
@@ -134,7 +134,7 @@ class WebhookProgressTest {
   }
 
   @Test
-  void shouldKeepAChangeThatWasPostponedBehindOneThatIsGivenUp() {
+  void shouldKeepAChangeThatWasPostponedBehindAnAbandonedOne() {
     Receipt busy = new Receipt(429, "");
     Parcel last =
         parcel(1)

@@ -21,7 +21,7 @@ class MailAllowancesTest {
   }
 
   @Test
-  void shouldSayWhenTheOldestEmailStopsCounting() {
+  void shouldReportWhenTheOldestEmailStopsCounting() {
     assertThat(allowances.tryAcquire(SCHOOL, "bob", false, 10)).isEqualTo(HOUR - 10);
     assertThat(allowances.tryAcquire(SCHOOL, "bob", false, HOUR)).isZero();
   }

@@ -49,7 +49,7 @@ class MailRateLimiterTest {
   }
 
   @Test
-  void shouldCountWhatAnotherNodeHasSent() {
+  void shouldCountEmailsSentByAnotherNode() {
     BuyerMail sent =
         new BuyerMail(
             NotificationService.CONFIRMATION,

@@ -14,7 +14,7 @@ class IbanTest {
         "CH93-0076-2011-6238-5295-7",
         "NO9386011117947"
       })
-  void shouldTakeAccountsAsPeopleTypeThem(String typed) {
+  void shouldAcceptIbansAsPeopleTypeThem(String typed) {
     assertThat(Iban.isValid(Iban.normalise(typed))).isTrue();
   }
 
@@ -26,7 +26,7 @@ class IbanTest {
         "DE02 1203 0000 0000 2020 5",
         "12345678901234567"
       })
-  void shouldNoticeMistakes(String typed) {
+  void shouldDetectTypingErrors(String typed) {
     assertThat(Iban.isValid(Iban.normalise(typed))).isFalse();
   }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class PaymentEndpointsTest {
   @Test
-  void shouldNotSayThatNothingWasExecutedWhenAPaymentStopsHalfWay() {
+  void shouldNotReportNotExecutedWhenAPaymentStopsHalfWay() {
     Problem told = PaymentEndpoints.toPaymentProblem(Problems.overloaded(1).toException());
 
     assertThat(told.status()).isEqualTo(504);

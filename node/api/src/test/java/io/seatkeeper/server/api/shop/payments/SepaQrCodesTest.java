@@ -56,7 +56,7 @@ class SepaQrCodesTest {
   }
 
   @Test
-  void shouldHaveNoneWhereBanksHaveNone() {
+  void shouldHaveNoCodeWithoutEurosOrAnIban() {
     assertThat(SepaQrCodes.forTransfer(to("DE02120300000000202051"), "CHF", 9305, "K7Q2-9XFD"))
         .isNull();
     assertThat(SepaQrCodes.forTransfer(to(null), "EUR", 9305, "K7Q2-9XFD")).isNull();

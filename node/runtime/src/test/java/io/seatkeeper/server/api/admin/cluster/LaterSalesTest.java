@@ -35,7 +35,7 @@ class LaterSalesTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldNameWhoPaidAfterTheMomentWhateverBecameOfTheEvent() throws Exception {
+  void shouldListLaterPayersWhateverBecameOfTheEvent() throws Exception {
     Path copies = Files.createDirectory(directory.resolve("copies"));
     Opened later;
     Opened deleted;
@@ -103,7 +103,7 @@ class LaterSalesTest {
   }
 
   @Test
-  void shouldListWhatWasPaidMovedOrRefundedAndWhatOnlyTheProviderKnows() throws Exception {
+  void shouldListLaterPaymentsMovesRefundsAndProviderOnlyPayments() throws Exception {
     Path copies = Files.createDirectory(directory.resolve("copies"));
     Map<String, String> expected = new HashMap<>();
     List<ProviderPayment> stripe = new ArrayList<>();

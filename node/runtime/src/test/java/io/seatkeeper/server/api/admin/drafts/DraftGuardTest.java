@@ -40,7 +40,7 @@ final class DraftGuardTest {
   }
 
   @Test
-  void shouldAnswerStrangersAsForAnUnknownEventOnEveryRoute() {
+  void shouldRespondToStrangersAsForAnUnknownEventOnEveryRoute() {
     draft("hidden");
     server.put("/v1/events/hidden/waiting-room", "{\"on\":true}");
     List<Route> routes =
@@ -102,7 +102,7 @@ final class DraftGuardTest {
   }
 
   @Test
-  void shouldShowADraftFromItsAnnouncementUntilThatIsTakenBack() {
+  void shouldShowADraftFromItsAnnouncementUntilThatIsWithdrawn() {
     draft("coming");
     assertThat(visit("/v1/events/coming", "").status()).isEqualTo(404);
 
@@ -190,7 +190,7 @@ final class DraftGuardTest {
   }
 
   @Test
-  void shouldAnswerStrangersWellFormedRequestsAsForAnUnknownEvent() {
+  void shouldRespondToStrangersValidRequestsAsForAnUnknownEvent() {
     draft("probed");
     JsonObject paths = new JsonObject(visit("/openapi.json", "").body()).getJsonObject("paths");
     SoftAssertions softly = new SoftAssertions();
@@ -260,7 +260,7 @@ final class DraftGuardTest {
   }
 
   @Test
-  void shouldBringADeletedDraftBackAsADraft() {
+  void shouldUndeleteADraftAsADraft() {
     draft("back");
     server.delete("/v1/events/back");
 

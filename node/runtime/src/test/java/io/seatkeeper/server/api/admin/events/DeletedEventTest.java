@@ -50,7 +50,7 @@ class DeletedEventTest {
   }
 
   @Test
-  void shouldShowAnOrderOfADeletedEventToWhoHasItsKeyOnly() {
+  void shouldShowAnOrderOfADeletedEventOnlyWithItsKey() {
     TestShop shop = TestShop.open(server, "private");
     Opened order = shop.buy("Stalls-A-1");
     shop.delete();
@@ -62,7 +62,7 @@ class DeletedEventTest {
   }
 
   @Test
-  void shouldNameBothEveningsOfAPassWhenOneIsOver() {
+  void shouldNameBothEventsOfAPassWhenOneIsOver() {
     TestShop friday = TestShop.open(server, "pass.friday");
     TestShop saturday = TestShop.open(server, "pass.saturday");
     String token = friday.holdToken("Stalls-A-1");

@@ -63,7 +63,7 @@ class EventChartTest {
   }
 
   @Test
-  void shouldSellNewPlacesBesideWhatIsHeld() {
+  void shouldSellNewPlacesBesideHeldOnes() {
     draw(server, "grown", 2, 4);
     create(server, "grown", "grown");
     String token = server.token();
@@ -82,7 +82,7 @@ class EventChartTest {
   }
 
   @Test
-  void shouldNameThePlacesThatSomebodyHas() {
+  void shouldNameTheTakenPlaces() {
     draw(server, "shrunk", 2, 4);
     create(server, "shrunk", "shrunk");
     hold(server, "shrunk", server.token(), "R2-3");
@@ -196,7 +196,7 @@ class EventChartTest {
   }
 
   @Test
-  void shouldStoreADrawingOnlyOnceForSeveralEvents() {
+  void shouldStoreAChartOnlyOnceForSeveralEvents() {
     draw(server, "season", 2, 4);
     create(server, "one", "season");
     create(server, "other", "season");
@@ -210,7 +210,7 @@ class EventChartTest {
   }
 
   @Test
-  void shouldRefuseAPatchThatCannotBe() {
+  void shouldRejectAnInvalidPatch() {
     draw(server, "plain", 1, 4);
     create(server, "plain", "plain");
 

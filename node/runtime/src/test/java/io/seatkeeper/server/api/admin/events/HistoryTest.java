@@ -59,7 +59,7 @@ class HistoryTest {
   }
 
   @Test
-  void shouldHaveTheKeyInTables() {
+  void shouldIncludeTheKeyNameInExports() {
     TestShop shop = TestShop.open(server, "tables");
     String book = "{\"order\":\"=1+1\",\"objects\":[\"Stalls-A-1\"]}";
     succeeded(server.post(shop.path("/bookings"), book, till));

@@ -26,7 +26,7 @@ class SaleFeedTest {
   }
 
   @Test
-  void shouldTellEveryWatcherOfAPause() throws Exception {
+  void shouldNotifyEveryWatcherOfAPause() throws Exception {
     server.createEvent("paused");
     List<Watching> watchers = new ArrayList<>();
     try {
@@ -50,7 +50,7 @@ class SaleFeedTest {
   }
 
   @Test
-  void shouldTellWhenASaleIsAnnouncedAndWhenItOpensByItself() throws Exception {
+  void shouldNotifyWhenASaleIsAnnouncedAndWhenItOpensOnSchedule() throws Exception {
     server.post("/v1/events", "{\"key\":\"opening\",\"chart\":\"house\",\"draft\":true}");
     try (Watching watching = new Watching(server, "opening")) {
       assertThat(watching.nextSale()).containsEntry("state", "draft");
@@ -72,7 +72,7 @@ class SaleFeedTest {
   }
 
   @Test
-  void shouldTellWatchersWhatTicketsCostAndWhenThatHasChanged() throws Exception {
+  void shouldNotifyWatchersOfPricesAndPriceChanges() throws Exception {
     server.createEvent("priced");
     try (Watching watching = new Watching(server, "priced")) {
       assertThat(watching.next("prices")).containsEntry("currency", "");

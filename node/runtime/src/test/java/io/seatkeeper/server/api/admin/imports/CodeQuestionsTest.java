@@ -80,7 +80,7 @@ class CodeQuestionsTest {
   }
 
   @Test
-  void shouldNameTheOpenQuestionWhenToldNotToAsk() {
+  void shouldNameTheOpenQuestionWhenQuestionsAreOff() {
     Response imported = succeeded(upload("ask=false", "Code,Status|M-1001,Active|M-1002,Lapsed"));
 
     assertThat(working("M-1001", "M-1002")).hasSize(2);
@@ -93,7 +93,7 @@ class CodeQuestionsTest {
   }
 
   @Test
-  void shouldKeepACodeThatSomeProgramsWriteForNothing() {
+  void shouldKeepACodeThatLooksLikeANullPlaceholder() {
     succeeded(upload("", "Code,Name|NONE,One|NULL,Two|NULL,Three"));
 
     assertThat(working("NONE", "NULL")).containsExactly("NONE");

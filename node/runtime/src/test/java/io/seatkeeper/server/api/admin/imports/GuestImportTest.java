@@ -71,7 +71,7 @@ class GuestImportTest {
   }
 
   @Test
-  void shouldReadTheColumnsAsTheCallerSays() {
+  void shouldReadTheColumnsAsTheCallerMapsThem() {
     succeeded(upload("?columns=name,,seat", "Who,Seat,Where|A guest,B2,A1"));
 
     assertThat(List.of(shop.status("Stalls-A-1"), shop.status("Stalls-B-2")))

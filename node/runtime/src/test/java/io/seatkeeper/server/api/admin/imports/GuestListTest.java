@@ -108,7 +108,7 @@ class GuestListTest {
   }
 
   @Test
-  void shouldSendTicketsOnlyWhenAskedAndOnce() {
+  void shouldSendTicketsOnlyOnRequestAndOnce() {
     succeeded(bring("", TWO));
     succeeded(bring("?mails=true", "Name,Mail,Seat|A guest,%s-3@example.org,Stalls-A-8"));
     Until.holds("the guest has tickets", () -> !mailed().isEmpty());
@@ -130,7 +130,7 @@ class GuestListTest {
   }
 
   @Test
-  void shouldTellOfACancellationThoughNoTicketsWereSent() {
+  void shouldNotifyOfACancellationThoughNoTicketsWereSent() {
     succeeded(bring("", TWO));
 
     succeeded(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
@@ -153,7 +153,7 @@ class GuestListTest {
   }
 
   @Test
-  void shouldBookOnlyWhatIsNewWhenAListComesAgain() {
+  void shouldBookOnlyNewGuestsWhenAListIsImportedAgain() {
     succeeded(bring("", TWO));
     succeeded(server.post(pathOf("Stalls-B-5") + "/cancellation", "{}"));
 
@@ -181,14 +181,14 @@ class GuestListTest {
   }
 
   @Test
-  void shouldNotTakeTheNumberOfACustomerForTheName() {
+  void shouldNotMistakeACustomerNumberForTheName() {
     succeeded(bring("", "Customer no.,Customer,Seat|4711,A buyer,A1"));
 
     assertThat(server.get(pathOf("Stalls-A-1") + "/buyer").json("name")).isEqualTo("A buyer");
   }
 
   @Test
-  void shouldOnlyCheckWhenAsked() {
+  void shouldOnlyValidateInCheckMode() {
     assertThat(succeeded(bring("?check=true", TWO)).number("people")).isEqualTo(3);
     assertThat(shop.status("Stalls-A-1")).isEqualTo("free");
   }
@@ -239,7 +239,7 @@ class GuestListTest {
   }
 
   @Test
-  void shouldSayWhatItLeavesOutOrGuesses() {
+  void shouldReportOmissionsAndGuesses() {
     Response brought =
         succeeded(
             bring(
@@ -268,7 +268,7 @@ class GuestListTest {
   }
 
   @Test
-  void shouldBookPastWhatOnlyBuyersMustHeed() {
+  void shouldBypassRulesThatApplyOnlyToBuyers() {
     succeeded(
         server.patch(
             shop.path(""),
@@ -282,7 +282,7 @@ class GuestListTest {
   }
 
   @Test
-  void shouldSayWhoWasNotBookedWhenTheSaleIsStopped() {
+  void shouldReportUnbookedGuestsWhenTheSaleIsStopped() {
     succeeded(server.put(shop.path("/sale/state"), "{\"state\":\"stopped\"}"));
 
     Response brought = succeeded(bring("", TWO));

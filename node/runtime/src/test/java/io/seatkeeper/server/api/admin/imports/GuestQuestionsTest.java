@@ -107,7 +107,7 @@ class GuestQuestionsTest {
         "Name,Seat,Heure representation|One,A1,15:00:00|Two,A2,20:00:00",
         "Name,Seat,Spektakl|One,A1,5 marca 2027|Two,A2,6 marca 2027|Three,A3,6 marca 2027"
       })
-  void shouldTellTwoPerformancesApart(String list) {
+  void shouldDistinguishTwoPerformances(String list) {
     String columns = answering(asked(upload("ask=true", list)));
     JsonObject show = asked(upload("ask=true" + columns, list));
 
@@ -165,7 +165,7 @@ class GuestQuestionsTest {
   }
 
   @Test
-  void shouldNameTheOpenQuestionWhenToldNotToAsk() {
+  void shouldNameTheOpenQuestionWhenQuestionsAreOff() {
     Response imported = succeeded(upload("ask=false", "Name,Seat,Paid|One,A1,Yes|Two,A2,No"));
 
     assertThat(booked()).hasSize(2);
@@ -206,7 +206,7 @@ class GuestQuestionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "ask=false", "columns=name,section,count,count"})
-  void shouldNotAddUpTwoColumnsThatSayTheSame(String query) {
+  void shouldNotAddUpTwoDuplicateColumns(String query) {
     Response checked =
         succeeded(
             upload(query + "&check=true", "Name,Section,Qty,Persons|One,Floor,2,2|Two,Floor,1,1"));
@@ -230,7 +230,7 @@ class GuestQuestionsTest {
   }
 
   @Test
-  void shouldKeepNamesThatSomeProgramsWriteForNothing() {
+  void shouldKeepNamesThatLookLikeNullPlaceholders() {
     succeeded(upload("", "First name,Last name,Seat|Nan,Roth,A1|Udo,Null,A2|None,,A3"));
 
     assertThat(booked())

@@ -68,7 +68,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldLetEachCodeBeUsedAsOftenAsItsLineSays() {
+  void shouldLimitEachCodeToTheUsesOnItsLine() {
     succeeded(bring("Code,Uses|M-1001,2|M-1002,"));
 
     assertThat(succeeded(order("Stalls-A-1", "m 1001")).number("saved")).isEqualTo(650);
@@ -116,7 +116,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldEndWithItsListWhateverALineSays() {
+  void shouldEndWithItsListDespiteALinesOwnDate() {
     succeeded(bring("Code,Until|M-1001,2099-01-01"));
     succeeded(
         put(
@@ -143,7 +143,7 @@ class OwnCodesTest {
           2 de agosto de 2031 ; 2031-08-02T22:00:00Z
           2031-03-02T10:00:00+02:00 ; 2031-03-02T08:00:00Z
           """)
-  void shouldReadADateByTheClocksOfTheVenue(String written, String until) {
+  void shouldReadADateInTheVenuesTimeZone(String written, String until) {
     succeeded(put("/show", "{'startsAt':'2031-09-05T19:30:00+02:00','timeZone':'Europe/Berlin'}"));
 
     succeeded(bring("Code,Until|M-1001," + written));
@@ -173,7 +173,7 @@ class OwnCodesTest {
           Code|M-1001|Summer ; line 3: The event already has this code, as SUMMER
           M-1001,2|M-1002,3 ; line 1: No header row identifies the column with the codes
           """)
-  void shouldTakeNothingOfAListWithAFault(String list, String fault) {
+  void shouldImportNothingOfAListWithAFault(String list, String fault) {
     succeeded(put("/codes/SUMMER", "{'percent':5}"));
     succeeded(bring("Code|OLD-1"));
 
@@ -183,7 +183,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldSayWhatItLeavesOut() {
+  void shouldReportOmissions() {
     Response brought =
         succeeded(
             bring(
@@ -223,7 +223,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldKeepNamesOutOfWhatCannotForget() {
+  void shouldKeepNamesOutOfStorageThatCannotBeErased() {
     succeeded(bring("Code,First name,Last name|M-1001,Some,Member"));
 
     assertThat(table()).contains("Some Member");
@@ -263,7 +263,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldTakeItsOwnTableAgain() {
+  void shouldImportItsOwnExport() {
     succeeded(bring("Code,Name,Uses,Tickets,Until|M-1001,A member,3,2,2031-03-02|M-1002,,,,"));
     String before = table();
 
@@ -273,7 +273,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldComeBackWithADeletedEvent() {
+  void shouldBeRestoredWithAnUndeletedEvent() {
     succeeded(bring("Code,Name|M-1001,A member"));
     succeeded(server.delete(shop.path("")));
 
@@ -285,7 +285,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldTakeTheLongestKeysOfAnEventAndAList() {
+  void shouldAcceptEventAndListKeysOfMaxLength() {
     shop = TestShop.open(server, "e".repeat(64));
     String list = "/code-lists/" + "L".repeat(64);
     succeeded(put(list, "{'name':'Members','codes':0,'terms':{'percent':10}}"));
@@ -296,7 +296,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldOnlyCheckWhenAsked() {
+  void shouldOnlyValidateInCheckMode() {
     Response checked =
         BroughtLists.send(
             shop, "PUT", "/code-lists/next/codes?check=true", "Code\nM-1001".getBytes(UTF_8));
@@ -314,7 +314,7 @@ class OwnCodesTest {
   }
 
   @Test
-  void shouldTakeFiftyThousandCodes() {
+  void shouldAcceptFiftyThousandCodes() {
     String lines =
         IntStream.range(0, 50_000)
             .mapToObj(at -> "M-" + (1_000_000 + at) + ",Member " + at)

@@ -62,7 +62,7 @@ class RememberedAnswersTest {
   }
 
   @Test
-  void shouldReadAnIgnoredStatusAgainOnceItSaysCancelled() {
+  void shouldReadAnIgnoredStatusAgainOnceItIsCancelled() {
     succeeded(
         upload("ask=true&columns=name,seat,", "Name,Seat,Ticket status|One,A1,Gold|Two,A2,Silver"));
 
@@ -111,7 +111,7 @@ class RememberedAnswersTest {
           Remark|One,A1,unpaid|Two,A2,VIP ; columns=name,seat, ; pending
           Rodzaj|One,A1,dobry|Two,A2,dobry ; columns=name,seat, ; zły
           """)
-  void shouldAskAgainOnlyAboutWhatNobodyHasSeen(String rest, String answer, String unseen) {
+  void shouldAskAgainOnlyAboutUnseenValues(String rest, String answer, String unseen) {
     String list = "Name,Seat," + rest;
     succeeded(upload("ask=true&" + answer.replace("ł", "%C5%82"), list));
 

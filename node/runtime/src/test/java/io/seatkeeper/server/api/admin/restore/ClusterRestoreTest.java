@@ -215,7 +215,7 @@ class ClusterRestoreTest {
   }
 
   @Test
-  void shouldKeepDoorPassesRevoked() throws Exception {
+  void shouldKeepScannerCodesRevoked() throws Exception {
     String pass =
         (String)
             scene

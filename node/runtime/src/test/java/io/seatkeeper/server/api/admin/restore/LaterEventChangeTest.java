@@ -362,7 +362,7 @@ class LaterEventChangeTest {
   }
 
   @Test
-  void shouldTellBuyersOfTheRestoredDateWhenALaterOneIsDiscarded() throws Exception {
+  void shouldNotifyBuyersOfTheRestoredDateWhenALaterOneIsDiscarded() throws Exception {
     scene.buy("ada", "Stalls-A-1");
     scene.markRestorePoint();
     announce(POSTPONED, "Old Hall");
@@ -377,7 +377,7 @@ class LaterEventChangeTest {
   }
 
   @Test
-  void shouldTellTheRecipientOfADiscardedTransferAndEndTheInvitation() throws Exception {
+  void shouldNotifyTheRecipientOfADiscardedTransferAndEndTheInvitation() throws Exception {
     TestResale resale = TestResale.open(scene.server, "club", 1);
     Opened sender = resale.sell("sender@example.org", "A-1");
     scene.markRestorePoint();

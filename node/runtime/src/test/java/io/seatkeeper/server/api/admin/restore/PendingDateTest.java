@@ -103,7 +103,7 @@ class PendingDateTest {
   }
 
   @Test
-  void shouldNotAskForThePaymentOfAReservationWithALaterSale() throws Exception {
+  void shouldNotRequestPaymentOfAReservationWithALaterSale() throws Exception {
     startIn(scene.gala, 30);
     scene.send("PUT", scene.gala.path("/payment-ways"), "{\"counter\":{\"days\":5}}");
     Opened paid = reserve("ada", "Stalls-A-1");
@@ -153,7 +153,7 @@ class PendingDateTest {
   }
 
   @Test
-  void shouldTellALaterBuyerOfTheRestoredDateOnceTheSaleIsApplied() throws Exception {
+  void shouldNotifyALaterBuyerOfTheRestoredDateOnceTheSaleIsApplied() throws Exception {
     scene.markRestorePoint();
     scene.buy("grace", "Stalls-A-2");
     startIn(scene.gala, 400);

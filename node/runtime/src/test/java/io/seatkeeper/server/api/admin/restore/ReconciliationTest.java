@@ -188,7 +188,7 @@ class ReconciliationTest {
   }
 
   @Test
-  void shouldTellABuyerThatADiscardedCancellationNoLongerHolds() throws Exception {
+  void shouldNotifyABuyerThatADiscardedCancellationNoLongerHolds() throws Exception {
     Opened order = scene.buy("ada", A1);
     scene.markRestorePoint();
     succeeded(scene.gala.step(order, "cancellation", "{}"));

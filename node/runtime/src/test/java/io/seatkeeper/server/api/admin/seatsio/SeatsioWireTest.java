@@ -58,7 +58,7 @@ class SeatsioWireTest {
     ":, application/json",
     "'', application/x-www-form-urlencoded"
   })
-  void shouldTakeEachClientsLoginAndContentType(String password, String type) {
+  void shouldAcceptEachClientsLoginAndContentType(String password, String type) {
     String login = basic(server.secretKey() + password);
 
     Response answer = ask("POST", BOOK, THREE, "Authorization", login, "Content-Type", type);
@@ -72,7 +72,7 @@ class SeatsioWireTest {
   @ParameterizedTest
   @NullSource
   @ValueSource(strings = {"", "null", "{}"})
-  void shouldTakeEachFormOfAnEmptyBody(@Nullable String body) {
+  void shouldAcceptEachFormOfAnEmptyBody(@Nullable String body) {
     assertThat(ask("POST", "/hold-tokens", body).number("expiresInSeconds")).isBetween(890L, 900L);
     assertThat(ask("DELETE", "/events/gala", body).status()).isEqualTo(204);
   }
@@ -90,7 +90,7 @@ class SeatsioWireTest {
   }
 
   @Test
-  void shouldBookTwiceWithoutOne() {
+  void shouldBookTwiceWithoutAnIdempotencyKey() {
     ask("POST", BOOK, THREE);
     ask("POST", BOOK, THREE);
 
@@ -98,7 +98,7 @@ class SeatsioWireTest {
   }
 
   @Test
-  void shouldTakeNoPublicKey() {
+  void shouldRejectAPublicKey() {
     Response refused = ask("POST", BOOK, THREE, "Authorization", basic(server.publicKey()));
 
     assertThat(refused.status()).isEqualTo(403);
@@ -133,7 +133,7 @@ class SeatsioWireTest {
         "{\"status\":\"reservedByToken\",\"objects\":[\"Floor\"]}",
         "{\"status\":\"booked\",\"bestAvailable\":{\"number\":0}}"
       })
-  void shouldRefuseAWrongBodyInTheirForm(String body) {
+  void shouldRejectAnInvalidBodyInTheSeatsioErrorFormat(String body) {
     Response refused = ask("POST", BOOK, body);
 
     assertThat(refused.status()).as(refused.body()).isEqualTo(400);
@@ -178,7 +178,7 @@ class SeatsioWireTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/seasons", "/workspaces", "/charts"})
-  void shouldNameWhatIsNotSupported(String path) {
+  void shouldNameUnsupportedFeatures(String path) {
     assertThat(ask("POST", path, "{}").body()).contains("does not support this Seats.io call");
   }
 

@@ -61,7 +61,7 @@ class EndedTrialTest {
   }
 
   @Test
-  void shouldOpenTheLiveEventsDoorWithALivePassOnly() {
+  void shouldScanALiveEventOnlyWithALiveScannerCode() {
     String places = "{'pass':'%s','event':'gala'}";
     String scans =
         "{'pass':'%s','event':'gala','phone':'0123456789ab','from':0,'scans':[],'heard':[]}";
@@ -126,12 +126,12 @@ class EndedTrialTest {
   }
 
   @Test
-  void shouldTakeTheMailServerFromTheTrialAtOnce() {
+  void shouldRemoveTheMailServerFromTestModeAtOnce() {
     assertThat(connectionsAtOnce).doesNotContain("tickets@example.org");
   }
 
   @Test
-  void shouldSendNoMailForTheTrial() {
+  void shouldSendNoMailForTestMode() {
     succeeded(send("PUT", "/v1/connections/address", live, "{'address':'tickets.example'}"));
     succeeded(send("PUT", "/v1/connections/mail", live, smtp.account()));
     TestShop shop = TestShop.open(server, "practice");

@@ -256,7 +256,7 @@ class StolenBackupTest {
   }
 
   @Test
-  void shouldKeepTicketsAndOrderLinksAndSayWhatToEnterAgainWithoutTheSealingKey()
+  void shouldKeepTicketsAndLinksAndListLostSecretsWithoutTheSealingKey()
       throws IOException, InterruptedException {
     try (TestServer copy = restore("continuous", SealingKeys.NONE)) {
       assertThat(issued.acceptedBy(gala.on(copy))).containsExactly("order link", "ticket");
@@ -275,7 +275,7 @@ class StolenBackupTest {
   }
 
   @Test
-  void shouldSayThatASecondFactorIsLostWithoutTheSealingKey()
+  void shouldReportThatASecondFactorIsLostWithoutTheSealingKey()
       throws IOException, InterruptedException {
     try (TestServer copy = restore("full", SealingKeys.NONE)) {
       String code = TestStaff.totp(totpSecret, copy.time().instant().plusSeconds(30));

@@ -41,7 +41,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldKeepADrawingThatCannotBeSoldFromYet() {
+  void shouldSaveAnIncompleteChart() {
     String drawing = UNFINISHED.formatted("Barn");
 
     Response saved = save("barn", "\"0\"", drawing);
@@ -53,7 +53,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldNotSaveOverWhatSomebodyElseHasSaved() {
+  void shouldRejectASaveOverAConcurrentChange() {
     save("mill", "\"0\"", UNFINISHED.formatted("Mill"));
     String seen = tag("mill");
     assertThat(save("mill", seen, UNFINISHED.formatted("Mill of Ada")).status()).isEqualTo(200);
@@ -66,7 +66,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldAskForTheRevisionThatAChangeIsBasedOn() {
+  void shouldRequireTheBaseRevisionOfAChange() {
     Response saved = server.put("/v1/charts/none/drawing", UNFINISHED.formatted("None"));
 
     assertThat(saved.status()).isEqualTo(428);
@@ -74,7 +74,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldMakeADrawingOfAChartThatWasImported() throws IOException {
+  void shouldCreateADraftFromAnImportedChart() throws IOException {
     String playhouse = Files.readString(Repository.path("examples/playhouse.json"));
     assertThat(server.post("/v1/charts/playhouse", playhouse).status()).isEqualTo(201);
 
@@ -89,7 +89,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldReadAnOlderVersionBesideASavedDrawing() throws IOException {
+  void shouldReadAnOlderVersionBesideASavedDraft() throws IOException {
     String playhouse = Files.readString(Repository.path("examples/playhouse.json"));
     server.post("/v1/charts/older", playhouse);
     save("older", "\"0\"", UNFINISHED.formatted("Newer"));
@@ -102,7 +102,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldListSavedDrawings() {
+  void shouldListSavedDrafts() {
     long revision = save("tent", "\"0\"", UNFINISHED.formatted("Tent")).number("revision");
 
     assertThat(server.get("/v1/drawings").body())
@@ -111,7 +111,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldForgetADrawing() {
+  void shouldDeleteADraft() {
     save("shed", "\"0\"", UNFINISHED.formatted("Shed"));
 
     Response forgotten =
@@ -127,7 +127,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldTakeDrawingsAsGzip() throws IOException {
+  void shouldAcceptGzippedDrafts() throws IOException {
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
       gzip.write(UNFINISHED.formatted("Packed").getBytes(UTF_8));
@@ -146,7 +146,7 @@ class DraftsTest {
   }
 
   @Test
-  void shouldRefuseWhatIsNoDrawingOfItsOwn() {
+  void shouldRejectADraftInAnotherFormat() {
     Response seatsio = save("other", "\"0\"", TestVenue.DRAWING);
 
     assertThat(seatsio.status()).isEqualTo(422);

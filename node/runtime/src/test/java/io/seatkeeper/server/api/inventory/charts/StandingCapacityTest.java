@@ -91,7 +91,7 @@ class StandingCapacityTest {
   }
 
   @Test
-  void shouldGoDownToWhatIsInUseAndNoFurther() {
+  void shouldNotReduceTheCapacityBelowThePlacesInUse() {
     open("down");
     book("down", 3);
     post(
@@ -226,7 +226,7 @@ class StandingCapacityTest {
   }
 
   @Test
-  void shouldRejectWhatIsNoStandingCapacity() {
+  void shouldRejectAnInvalidStandingCapacity() {
     open("invalid");
 
     assertThat(resize("invalid", "A-1", 2).body()).contains("not a standing area");

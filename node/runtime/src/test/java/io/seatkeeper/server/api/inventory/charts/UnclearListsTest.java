@@ -28,7 +28,7 @@ class UnclearListsTest {
   }
 
   @Test
-  void shouldTakeAListAgainWithTheAnswerToItsQuestion() {
+  void shouldAcceptAListAgainWithTheAnswerToItsQuestion() {
     Response refused = send("/v1/charts/plain", WITHOUT_HEADERS, "plain-1");
     Response taken = send("/v1/charts/plain?columns=section,row,seat", WITHOUT_HEADERS, "plain-1");
 
@@ -43,7 +43,7 @@ class UnclearListsTest {
   }
 
   @Test
-  void shouldGuessWithANoteOnlyWhenToldNotToAsk() {
+  void shouldGuessWithANoteOnlyWhenQuestionsAreOff() {
     // The answers of the other tests are remembered for their headings.
     String list = RANG.replace("Platz", "Sitz");
     assertThat(send("/v1/charts/rang", list, "rang-1").status()).isEqualTo(422);
@@ -55,7 +55,7 @@ class UnclearListsTest {
   }
 
   @Test
-  void shouldNotTakeAnotherAnswerForARepeatedRequest() {
+  void shouldNotMistakeAnotherAnswerForARepeatedRequest() {
     assertThat(send("/v1/charts/other?columns=row,seat", RANG, "other").status()).isEqualTo(201);
 
     Response other = send("/v1/charts/other?columns=section,seat", RANG, "other");
@@ -122,7 +122,7 @@ class UnclearListsTest {
         "encoding=klingon",
         "ask=perhaps"
       })
-  void shouldSayWhichAnswersThereAre(String query) {
+  void shouldListTheValidAnswers(String query) {
     Response refused = send("/v1/charts/wrong?" + query, RANG, "wrong");
 
     assertThat(refused.status()).isEqualTo(400);

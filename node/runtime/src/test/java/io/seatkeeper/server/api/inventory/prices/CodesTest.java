@@ -74,7 +74,7 @@ class CodesTest {
   }
 
   @Test
-  void shouldShowATicketTypeToWhoHasItsCodeOnly() {
+  void shouldShowAHiddenTicketTypeOnlyWithItsCode() {
     TestShop shop = shop("members");
     succeeded(put(shop, "/codes/Club%2026", "{\"opens\":[\"member\"]}"));
     String token = shop.holdToken("Stalls-A-1");
@@ -113,7 +113,7 @@ class CodesTest {
   }
 
   @Test
-  void shouldCostWhatTheBuyerWasTold() {
+  void shouldChargeTheQuotedPrice() {
     TestShop shop = shop("told");
     succeeded(put(shop, "/codes/SUMMER", "{\"percent\":15,\"opens\":[\"member\"]}"));
     String token = shop.holdToken("Stalls-A-1");
@@ -173,7 +173,7 @@ class CodesTest {
   }
 
   @Test
-  void shouldSayWhyACodeIsNotTaken() {
+  void shouldReportWhyACodeIsRejected() {
     TestShop shop = shop("why");
     Instant now = Instant.now();
     String later = "{\"percent\":5,\"from\":\"%s\"}".formatted(now.plusSeconds(3600));
@@ -243,7 +243,7 @@ class CodesTest {
   }
 
   @Test
-  void shouldKeepTicketTypesHiddenWhenPricesAreSetByProgramsThatKnowOfNone() {
+  void shouldKeepTicketTypesHiddenWhenAnOlderClientSetsPrices() {
     TestShop shop = shop("earlier");
 
     succeeded(put(shop, "/prices", MEMBERS.replace(",\"needsCode\":true", "")));
@@ -257,7 +257,7 @@ class CodesTest {
 
   @Test
   @Timeout(180)
-  void shouldTellWatchersOfTicketTypesThatEverybodySees() throws Exception {
+  void shouldNotifyWatchersOfPublicTicketTypesOnly() throws Exception {
     TestShop shop = TestShop.open(server, "watched");
     try (Watching watching = new Watching(server, "watched")) {
       assertThat(watching.next("prices").toString()).contains("child");
@@ -305,7 +305,7 @@ class CodesTest {
         "{\"percent\":10,\"from\":\"2030-01-02T00:00:00Z\",\"until\":\"2030-01-01T00:00:00Z\"};"
             + " VALUE_INVALID; /until"
       })
-  void shouldRefuseCodesThatMakeNoSense(String terms, String code, String pointer) {
+  void shouldRejectInvalidCodes(String terms, String code, String pointer) {
     TestShop shop = shop("senseless-" + Integer.toUnsignedString(terms.hashCode()));
 
     Response refused = put(shop, "/codes/SENSE", terms);
@@ -316,7 +316,7 @@ class CodesTest {
   }
 
   @Test
-  void shouldLetNobodyGuessCodesForLong(@TempDir Path own) {
+  void shouldRateLimitCodeGuessing(@TempDir Path own) {
     try (TestServer guessed = TestServer.start(own)) {
       TestShop shop = TestShop.open(guessed, "guessed");
       String path = shop.path("/prices");

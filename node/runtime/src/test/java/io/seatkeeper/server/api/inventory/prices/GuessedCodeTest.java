@@ -98,7 +98,7 @@ class GuessedCodeTest {
         "10.1.0.9; /v1/events/guessed/orders; {'holdToken':'TOKEN','code':'%s'}"
       },
       quoteCharacter = '`')
-  void shouldHaveWhoGuessesWaitWhicheverWayTheCodeComes(String address, String path, String body) {
+  void shouldThrottleGuessesHoweverTheCodeIsSent(String address, String path, String body) {
     String json = body.replace('\'', '"').replace("TOKEN", token);
 
     List<String> guessed = guess(path, json, address);
@@ -125,14 +125,14 @@ class GuessedCodeTest {
 
   @ParameterizedTest
   @CsvSource({"10.3.0.1, sesame", "10.3.0.2, SUMMER", "10.3.0.3, wrong"})
-  void shouldLetAPageAskWithItsCodeWheneverTheMapChanges(String address, String code) {
+  void shouldLetAPageResendItsCodeWheneverTheMapChanges(String address, String code) {
     for (int change = 0; change <= MAX_WRONG; change++) {
       assertThat(ask(KEPT, PRESALE.formatted(code), null, address).status()).isEqualTo(200);
     }
   }
 
   @Test
-  void shouldNotCountWhatTheShopsServerAsks() {
+  void shouldNotCountRequestsOfTheShopsServer() {
     for (int guess = 0; guess <= MAX_WRONG; guess++) {
       String body = PRESALE.formatted("BUYER" + guess);
       assertThat(ask(KEPT, body, server.secretKey(), "10.4.0.1").status()).isEqualTo(200);

@@ -14,7 +14,7 @@ class PricesTest {
   @Started private static TestServer server;
 
   @Test
-  void shouldShowWhatTicketsCostToEverybody() {
+  void shouldShowPricesToEverybody() {
     server.createEvent("priced");
 
     Response set = put("priced", prices("EUR", "adult", 6500));
@@ -32,7 +32,7 @@ class PricesTest {
   }
 
   @Test
-  void shouldShowWhatTicketsCostToWhoeverHasAKeyOfBefore() {
+  void shouldShowPricesToACallerWithAnOutdatedKey() {
     server.createEvent("watched");
     put("watched", prices("EUR", "adult", 6500));
     String revoked = server.publicKey().substring(0, server.publicKey().length() - 4) + "0000";
@@ -59,14 +59,14 @@ class PricesTest {
   }
 
   @Test
-  void shouldSayHowManyDigitsACurrencyHas() {
+  void shouldReportTheDecimalDigitsOfACurrency() {
     server.createEvent("yen");
 
     assertThat(put("yen", prices("JPY", "adult", 9000)).number("currencyDigits")).isZero();
   }
 
   @Test
-  void shouldListTheCurrenciesThatPeoplePayIn() {
+  void shouldListTheCurrenciesInCirculation() {
     Response currencies = server.send("GET", "/v1/currencies", null, null, Map.of());
 
     assertThat(currencies.list("items"))
@@ -78,7 +78,7 @@ class PricesTest {
   }
 
   @Test
-  void shouldRefuseACurrencyThatNobodyPaysIn() {
+  void shouldRejectACurrencyThatIsNotInCirculation() {
     server.createEvent("money");
 
     Response unknown = put("money", prices("EUX", "adult", 1));

@@ -26,7 +26,7 @@ class SaleScheduleTest {
   }
 
   @Test
-  void shouldSellWhatIsNoDraftAtOnce() {
+  void shouldPutANonDraftOnSaleAtOnce() {
     server.createEvent("plain");
 
     Response sale = server.send("GET", "/v1/events/plain/sale", null, null, Map.of());
@@ -96,7 +96,7 @@ class SaleScheduleTest {
   }
 
   @Test
-  void shouldAskForACodeWhereItsChannelHasHadSeveral() {
+  void shouldRequireACodeWhereItsChannelHasHadSeveral() {
     draft("several");
     schedule("several", presales(presale("club", "\"GOLD\"", 60), presale("club", "\"BLUE\"", 90)));
 
@@ -149,7 +149,7 @@ class SaleScheduleTest {
   }
 
   @Test
-  void shouldGoFromStateToState() {
+  void shouldFollowTheSaleStateTransitions() {
     draft("turning");
 
     assertThat(turn("turning", "on-sale").json()).containsEntry("opened", true);
@@ -162,7 +162,7 @@ class SaleScheduleTest {
   }
 
   @Test
-  void shouldTakeAnAnnouncementBack() {
+  void shouldWithdrawAnAnnouncement() {
     draft("taken-back");
     schedule("taken-back", "{\"onSaleAt\":\"2099-01-01T00:00:00Z\",\"timeZone\":\"UTC\"}");
 
@@ -183,7 +183,7 @@ class SaleScheduleTest {
         "{\"presales\":[{\"channel\":\"\",\"code\":\"  abc   \","
             + "\"from\":\"2026-12-01T10:00:00Z\",\"until\":\"2026-12-02T10:00:00Z\"}]}"
       })
-  void shouldSayWhatCannotBeAnnounced(String body) {
+  void shouldReportAnInvalidSchedule(String body) {
     Response refused = schedule("house-is-there", body);
 
     assertThat(refused.status()).isEqualTo(400);
@@ -192,7 +192,7 @@ class SaleScheduleTest {
   }
 
   @Test
-  void shouldLeaveWhatIsImpossibleToTheEngine() {
+  void shouldPassOnTheEnginesRejectionOfASchedule() {
     assertThat(schedule("house-is-there", "{}").code()).isEqualTo("SCHEDULE_NOT_POSSIBLE");
     assertThat(schedule("nowhere", "{}").code()).isEqualTo("EVENT_UNKNOWN");
   }

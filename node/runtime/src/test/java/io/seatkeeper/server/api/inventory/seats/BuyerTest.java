@@ -50,7 +50,7 @@ class BuyerTest {
   }
 
   @Test
-  void shouldStopBuyersInAPauseAndLetThemKeepWhatTheyHold() {
+  void shouldStopBuyersInAPauseButKeepTheirHolds() {
     server.createEvent("paused");
     String token = server.token();
     hold("paused", token, "\"objects\":[\"Stalls-A-1\",\"Stalls-A-2\"]", server.publicKey());
@@ -71,7 +71,7 @@ class BuyerTest {
   }
 
   @Test
-  void shouldStopTheShopsServersTooAndFinishWhatIsUnderWay() {
+  void shouldStopTheShopsServersTooButFinishPurchasesInProgress() {
     server.createEvent("stopped");
     String token = server.token();
     hold("stopped", token, "\"objects\":[\"Stalls-A-1\"]", server.publicKey());
@@ -95,7 +95,7 @@ class BuyerTest {
   }
 
   @Test
-  void shouldSellAPresaleToWhoHasItsCodeHoweverItIsTyped() {
+  void shouldAcceptAPresaleCodeHoweverItIsTyped() {
     draft("presale");
     Instant now = Instant.now();
     server.patch(
@@ -119,7 +119,7 @@ class BuyerTest {
   }
 
   @Test
-  void shouldAskTheOrganiserForNoCode() {
+  void shouldRequireNoCodeFromTheOrganiser() {
     server.createEvent("organised");
 
     Response refused =
@@ -179,7 +179,7 @@ class BuyerTest {
   }
 
   @Test
-  void shouldKeepThePurchaseLimitWhateverABuyerDoesAtOnce() {
+  void shouldKeepThePurchaseLimitUnderConcurrentRequests() {
     server.createEvent("at-once");
     server.patch("/v1/events/at-once", "{\"settings\":{\"purchaseLimit\":5}}");
     List<String> tokens = Stream.generate(() -> tokenOf("dora-1")).limit(16).toList();
@@ -210,7 +210,7 @@ class BuyerTest {
   }
 
   @Test
-  void shouldTakeABuyerFromABrowserOnlyWithTheShopsSignature() {
+  void shouldAcceptABuyerFromABrowserOnlyWithTheShopsSignature() {
     server.createEvent("signed");
     server.patch("/v1/events/signed", "{\"settings\":{\"purchaseLimit\":2}}");
     String signature = new BuyerSignatures(WorkspaceKeys.hash(server.secretKey())).sign("bert-1");

@@ -33,7 +33,7 @@ class ExtensionAcrossShardsTest {
   }
 
   @Test
-  void shouldExtendWhatIsHeldOnEveryShardByTheLeastThatIsAllowed() {
+  void shouldExtendHoldsOnEveryShardByTheSmallestAllowance() {
     List<String> events = twoShards("both");
     server.patch("/v1/events/" + events.getLast(), "{\"settings\":{\"maxExtendedMillis\":20000}}");
     String token = token(100_000);
@@ -68,7 +68,7 @@ class ExtensionAcrossShardsTest {
   }
 
   @Test
-  void shouldExtendWhatHasMoved() throws InterruptedException {
+  void shouldExtendHoldsThatHaveMoved() throws InterruptedException {
     List<String> events = twoShards("moved");
     String token = token(100_000);
     events.forEach(event -> hold(event, token));

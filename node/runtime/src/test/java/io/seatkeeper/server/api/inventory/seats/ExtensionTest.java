@@ -35,7 +35,7 @@ class ExtensionTest {
   }
 
   @Test
-  void shouldHaveOneEffectHoweverOftenItIsAsked() {
+  void shouldBeIdempotent() {
     String token = holding("repeated", "\"maxExtensions\":1");
     Map<String, String> key = TestServer.freshKey();
 
@@ -53,7 +53,7 @@ class ExtensionTest {
   }
 
   @Test
-  void shouldGiveTheMostThatEveryEventAllowsWhereMoreIsAsked() {
+  void shouldCapAnExtensionAtTheMaxThatEveryEventAllows() {
     String token = holding("generous", "\"maxExtendedMillis\":80000");
     server.post(
         "/v1/events",
@@ -100,7 +100,7 @@ class ExtensionTest {
   }
 
   @Test
-  void shouldSayWhyATokenCannotBeExtended() {
+  void shouldReportWhyATokenCannotBeExtended() {
     String unused = server.token();
     String ended = holding("ended", "");
     server.delete("/v1/hold-tokens/" + ended);

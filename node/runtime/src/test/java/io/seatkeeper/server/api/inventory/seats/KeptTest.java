@@ -30,7 +30,7 @@ class KeptTest {
   }
 
   @Test
-  void shouldKeepWhatBelongsToChannelsFromEverybodyElse() {
+  void shouldKeepChannelPlacesFromThePublic() {
     server.createEvent("kept");
     server.patch("/v1/events/kept/objects", SET_ASIDE.formatted(10));
 
@@ -45,7 +45,7 @@ class KeptTest {
   }
 
   @Test
-  void shouldLeaveAnAreaOpenWhereSomeOfItIsForEverybody() {
+  void shouldLeaveAnAreaOpenWhenPartOfItIsPublic() {
     server.createEvent("shared");
     server.patch("/v1/events/shared/objects", SET_ASIDE.formatted(9));
 
@@ -53,7 +53,7 @@ class KeptTest {
   }
 
   @Test
-  void shouldOpenWhatAPresalesCodeOpensAndNothingElseBeforeTheDoors() {
+  void shouldOpenOnlyThePlacesOfAPresaleCodeBeforeTheSaleOpens() {
     server.post("/v1/events", "{\"key\":\"early\",\"chart\":\"house\",\"draft\":true}");
     server.patch("/v1/events/early/objects", SET_ASIDE.formatted(4));
     Instant now = Instant.now();
@@ -79,7 +79,7 @@ class KeptTest {
   }
 
   @Test
-  void shouldKnowNoOtherEvent() {
+  void shouldRejectAnUnknownEvent() {
     assertThat(server.get("/v1/events/nowhere/kept").code()).isEqualTo("EVENT_UNKNOWN");
   }
 

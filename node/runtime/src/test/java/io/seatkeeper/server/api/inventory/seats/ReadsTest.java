@@ -53,7 +53,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldKeepATrailOfEveryChange() {
+  void shouldKeepAnAuditLogOfEveryChange() {
     Response all = server.get(EVENT + "/audit");
     Response firstPage = server.get(EVENT + "/audit?limit=2");
     Response secondPage = server.get(EVENT + "/audit?limit=2&after=" + firstPage.number("next"));
@@ -70,7 +70,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldAnswerTheMapOnceAndThenSayThatNothingIsNew() {
+  void shouldServeTheMapOnceAndThenNotModified() {
     String seen = booked.header("Seatkeeper-Token");
 
     Response map = server.get(EVENT + "/objects?after=" + seen);
@@ -108,7 +108,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldAnswerTheDrawingOnceAndThenSayThatNothingIsNew() {
+  void shouldServeTheChartOnceAndThenNotModified() {
     Response drawing = server.send("GET", EVENT + "/chart", null, null, Map.of());
 
     Response unchanged =
@@ -122,7 +122,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldTellTheShopMoreThanTheFans() {
+  void shouldShowTheShopMoreThanTheBuyers() {
     String path = EVENT + "/objects/Stalls-B-1";
 
     Response toShop = server.get(path);
@@ -135,7 +135,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldListWhoHasWhatPageByPage() {
+  void shouldListOwnersPageByPage() {
     Response all = server.get(EVENT + "/owners");
     Response first = server.get(EVENT + "/owners?limit=1");
     Response second = server.get(EVENT + "/owners?after=" + first.number("next"));
@@ -159,7 +159,7 @@ class ReadsTest {
   }
 
   @Test
-  void shouldShowACallerWhatItHasJustDone() {
+  void shouldLetACallerReadItsOwnWrites() {
     server.createEvent("causal");
     String event = "/v1/events/causal";
     for (int turn = 0; turn < 50; turn++) {
@@ -189,7 +189,7 @@ class ReadsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/health/live", "/health/ready", "/metrics", "/openapi.json", "/docs"})
-  void shouldSayHowTheNodeIsToAnyone(String path) {
+  void shouldServeTheNodesStatusWithoutAKey(String path) {
     Response response = server.send("GET", path, null, null, Map.of());
 
     assertThat(response.status()).isEqualTo(200);

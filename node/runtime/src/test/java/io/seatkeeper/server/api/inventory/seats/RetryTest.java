@@ -19,7 +19,7 @@ class RetryTest {
   @Started private static TestServer server;
 
   @Test
-  void shouldAnswerARetryWithTheOutcomeOfTheFirstTime() {
+  void shouldReplayTheFirstOutcomeOnARetry() {
     server.createEvent("again");
     String body = "{\"objects\":[\"Stalls-A-1\"]}";
 
@@ -66,7 +66,7 @@ class RetryTest {
   }
 
   @Test
-  void shouldTakeTheSameKeyInEveryPlacementGroup() {
+  void shouldAcceptTheSameKeyInEveryPlacementGroup() {
     server.createEvent("monday");
     server.createEvent("tuesday");
     String body = "{\"objects\":[\"Stalls-A-1\"]}";
@@ -81,7 +81,7 @@ class RetryTest {
   }
 
   @Test
-  void shouldTakeAKeyOnceInTheEventsOfOneGroup() {
+  void shouldAcceptAKeyOnceInTheEventsOfOneGroup() {
     server.createEvent("week.monday");
     server.createEvent("week.tuesday");
     String body = "{\"objects\":[\"Stalls-A-1\"]}";
@@ -93,7 +93,7 @@ class RetryTest {
   }
 
   @Test
-  void shouldTellFansWithTheSameKeyApart() {
+  void shouldDistinguishBuyersWithTheSameKey() {
     server.createEvent("fans");
     String mine = server.token();
     String yours = server.token();
@@ -106,7 +106,7 @@ class RetryTest {
   }
 
   @Test
-  void shouldAnswerARefusalAnewWhenTheSeatIsFreeAgain() {
+  void shouldReevaluateARejectedRequestWhenTheSeatIsFreeAgain() {
     server.createEvent("anew");
     String body = "{\"order\":\"late\",\"objects\":[\"Stalls-A-1\"]}";
     server.post("/v1/events/anew/bookings", "{\"order\":\"early\",\"objects\":[\"Stalls-A-1\"]}");
@@ -120,7 +120,7 @@ class RetryTest {
   }
 
   @Test
-  void shouldBookOnceHoweverManyAskAtTheSameTime() {
+  void shouldBookOnceUnderConcurrentRetries() {
     server.createEvent("crowd");
     String body = "{\"objects\":[\"Stalls-A-1\"]}";
 

@@ -14,7 +14,7 @@ class SaleTest {
   @Started private static TestServer server;
 
   @Test
-  void shouldImportADrawingAsTheNextVersionOfItsChart() {
+  void shouldImportAChartAsItsNextVersion() {
     Response first = server.post("/v1/charts/theatre", TestVenue.DRAWING);
     Response second = server.post("/v1/charts/theatre", TestVenue.DRAWING);
 
@@ -29,7 +29,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldSayWhereADrawingIsFaulty() {
+  void shouldReportWhereAChartIsFaulty() {
     String twins = TestVenue.DRAWING.replace("\"label\":\"A\"", "\"label\":\"B\"");
 
     Response refused = server.post("/v1/charts/twins", twins);
@@ -42,7 +42,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldPutAnEventOnSaleChangeItAndTakeItAway() {
+  void shouldCreateUpdateAndDeleteAnEvent() {
     server.createEvent("opening");
 
     Response created = server.get("/v1/events/opening");
@@ -92,7 +92,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldShowATokenWhatItHoldsAndFreeItWhenItEnds() {
+  void shouldListTheHoldsOfATokenAndReleaseThemWhenItEnds() {
     server.createEvent("token");
     String token = server.token();
     hold("token", token, "\"objects\":[\"Stalls-A-1\",{\"label\":\"Floor\",\"quantity\":3}]");
@@ -153,7 +153,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldFreeWhatIsReleased() {
+  void shouldFreeReleasedPlaces() {
     server.createEvent("back");
     String token = server.token();
     hold("back", token, "\"objects\":[\"Stalls-A-1\"]");
@@ -179,7 +179,7 @@ class SaleTest {
   }
 
   @Test
-  void shouldGiveObjectsAStatusOfTheShopsOwn() {
+  void shouldSetACustomStatus() {
     server.createEvent("guest");
     String path = "/v1/events/guest/status-changes";
 

@@ -77,7 +77,7 @@ class SignedBuyersTest {
   }
 
   @Test
-  void shouldLetNobodyElseJoinTheLineWithAKeyOrWithout() {
+  void shouldLetNoUnsignedBuyerJoinTheLineWithOrWithoutAKey() {
     assertThat(ask(LINE, null, slip()).json("pointer")).isEqualTo("/buyerSignature");
     assertThat(ask(LINE, server.publicKey(), slip()).json("pointer")).isEqualTo("/buyerSignature");
     assertThat(

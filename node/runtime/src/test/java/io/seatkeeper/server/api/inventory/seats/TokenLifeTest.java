@@ -18,7 +18,7 @@ class TokenLifeTest {
   @TempDir Path directory;
 
   @Test
-  void shouldNotLiveLongerThanTheyWereMadeForWhenANodeStartsAfterAQuietTime() {
+  void shouldNotOutliveTheirLeaseWhenANodeStartsAfterAnIdlePeriod() {
     ServerConfig config = TestServer.adjustableConfig(directory);
     TestServer before = TestServer.start(config);
     String token;

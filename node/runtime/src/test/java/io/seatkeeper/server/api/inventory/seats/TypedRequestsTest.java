@@ -50,7 +50,7 @@ class TypedRequestsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Süd-1", "süd\u20131", "Row 5-1", "C-1", "X-1", "x-1"})
-  void shouldFindAnObjectByWhatItsLabelLooksLike(String label) {
+  void shouldFindAnObjectByALookalikeLabel(String label) {
     assertThat(object(label).status()).isEqualTo(200);
   }
 
@@ -70,7 +70,7 @@ class TypedRequestsTest {
   }
 
   @Test
-  void shouldSellWhatWasTyped() {
+  void shouldSellAPlaceByItsTypedLabel() {
     Response booked =
         server.post("/v1/events/copied/bookings", "{\"objects\":[\"row 5-1\", \"S\u00dcD-1\"]}");
 
@@ -109,7 +109,7 @@ class TypedRequestsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"FRÜHLING", "frühling", "FRU\u0308HLING", "FRÜHLING\u00a0", "ＦＲÜＨＬＩＮＧ"})
-  void shouldOpenAPresaleToWhoReadItsCode(String typed) {
+  void shouldAcceptAPresaleCodeAsTyped(String typed) {
     String event = draft();
     Instant now = Instant.now();
     String schedule =
@@ -145,7 +145,7 @@ class TypedRequestsTest {
   }
 
   @Test
-  void shouldFindAnOrdersTrailByItsReferenceAsTyped() {
+  void shouldFindAnOrdersAuditLogByItsReferenceAsTyped() {
     Response held =
         server.post(
             "/v1/events/show/holds",
@@ -158,7 +158,7 @@ class TypedRequestsTest {
   }
 
   @Test
-  void shouldFindTheTrailOfAnOrderThatIsNamedLikeAReference() {
+  void shouldFindTheAuditLogOfAnOrderThatIsNamedLikeAReference() {
     server.post(
         "/v1/events/show/bookings", "{\"order\":\"web00042\",\"objects\":[\"Stalls-B-1\"]}");
 

@@ -52,7 +52,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldKeepWhatIsSaidOfAShow() {
+  void shouldStoreTheDetailsOfAShow() {
     assertThat(server.get("/v1/events/gala/show").number("revision")).isZero();
 
     assertThat(set("gala", SHOW).status()).isEqualTo(200);
@@ -65,7 +65,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAShow() {
+  void shouldReportInvalidShowDetails() {
     assertThat(set("gala", "{\"startsAt\":\"tomorrow\"}").body()).contains("ISO 8601");
     assertThat(set("gala", "{\"timeZone\":\"Mars\"}").body()).contains("IANA");
     assertThat(set("gala", "{\"website\":\"javascript:alert(1)\"}").body()).contains("https://");
@@ -98,7 +98,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldSayDateAndPlaceWithoutMarksInSharedLinks() {
+  void shouldPutDateAndPlaceWithoutMarkupInLinkPreviews() {
     set("gala", SHOW.replace("Line one", "**Line** [one](https://example.org)"));
 
     Until.holds("the page has it", () -> page("/e/gala", "en").contains("Old Harbour"));
@@ -108,7 +108,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellWhenADeletedShowWas() {
+  void shouldReportTheDateOfADeletedShow() {
     set("gala", SHOW);
     server.send("DELETE", "/v1/events/gala", server.secretKey(), null, Map.of());
 
@@ -131,7 +131,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellCalendarsAndFeeds() {
+  void shouldPublishCalendarsAndFeeds() {
     set("gala", SHOW);
     awaitListed("Old Harbour Theatre");
 
@@ -146,7 +146,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellCalendarsOfANewDateAtOnce() {
+  void shouldPublishANewDateToCalendarsAtOnce() {
     set("gala", SHOW);
     assertThat(page("/e/gala/show.ics", "en")).contains("DTSTART:20990305");
 
@@ -156,7 +156,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellCalendarsAndSearchEnginesOfAShowThatIsCalledOff() {
+  void shouldPublishACancellationToCalendarsAndSearchEngines() {
     set("gala", SHOW);
     awaitListed("EventScheduled");
     String before = sequence();
@@ -180,7 +180,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellNobodyOfADraft() {
+  void shouldNotPublishADraft() {
     set("gala", SHOW);
     server.post("/v1/events", "{\"key\":\"secret\",\"chart\":\"house\",\"draft\":true}");
     set("secret", SHOW);
@@ -192,7 +192,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellTheTimeInTheZoneInWhichItWasWritten() {
+  void shouldShowTheTimeInItsOriginalZone() {
     set("gala", "{\"startsAt\":\"2099-03-05T19:30:00-05:00\"}");
     assertThat(server.get("/v1/events/gala/show").body()).contains("\"timeZone\":\"Etc/GMT+5\"");
 
@@ -254,7 +254,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellInAnEventsPageWhatALinkToItShows() {
+  void shouldPutALinkPreviewInAnEventsPage() {
     set("gala", SHOW);
     awaitListed("Old Harbour Theatre");
 
@@ -318,7 +318,7 @@ class ShowTest {
   }
 
   @Test
-  void shouldTellNothingOfADeletedEventWhereAnotherHasItsKey() {
+  void shouldShowNothingOfADeletedEventWhenAnotherHasItsKey() {
     set("gala", SHOW);
 
     assertThat(server.delete("/v1/events/gala").status()).isEqualTo(204);

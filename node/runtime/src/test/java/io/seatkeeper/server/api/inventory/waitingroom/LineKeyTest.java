@@ -42,7 +42,7 @@ class LineKeyTest {
   }
 
   @Test
-  void shouldComeIn() {
+  void shouldAuthoriseEntryRequests() {
     Response entered =
         ask(
             "POST",

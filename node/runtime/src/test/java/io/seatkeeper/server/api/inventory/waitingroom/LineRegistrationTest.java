@@ -112,7 +112,7 @@ class LineRegistrationTest {
   }
 
   @Test
-  void shouldLetInWhoOpensTheLinkInAMailAndNobodyElse() {
+  void shouldAdmitOnlyTheRecipientOfTheEmailedLink() {
     TestLine line = line("{'mail':true}");
 
     Response asked =
@@ -161,7 +161,7 @@ class LineRegistrationTest {
   }
 
   @Test
-  void shouldTakeAllSpellingsOfAnAddressForOnePerson() {
+  void shouldTreatAllSpellingsOfAnAddressAsOnePerson() {
     TestLine line = line("{'mail':true}");
 
     Stream.of(
@@ -186,13 +186,13 @@ class LineRegistrationTest {
         "a@b.org\\r\\nBcc: c@d.org",
         "zoe@a..org"
       })
-  void shouldRefuseWhatIsNoAddress(String typed) {
+  void shouldRejectAnInvalidAddress(String typed) {
     assertThat(line("{'mail':true}").ask(REGISTER, "{'mail':'" + typed + "'}").json("pointer"))
         .isEqualTo("/mail");
   }
 
   @Test
-  void shouldRefuseAWayThatIsNotOffered() {
+  void shouldRejectARegistrationMethodThatIsNotOffered() {
     TestLine line = line("{'code':true}");
 
     assertThat(line.ask(REGISTER, "{'mail':'zoe@example.org'}").code())
@@ -201,7 +201,7 @@ class LineRegistrationTest {
   }
 
   @Test
-  void shouldTakeACodeAsPeopleTypeItAndAtItsOwnEventOnly() {
+  void shouldAcceptACodeAsTypedAndOnlyAtItsOwnEvent() {
     TestLine line = line("{'code':true}");
     TestLine other = line("{'code':true}");
     String code = code(line);

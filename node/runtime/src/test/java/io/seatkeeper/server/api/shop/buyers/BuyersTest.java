@@ -34,7 +34,7 @@ class BuyersTest {
   }
 
   @Test
-  void shouldKeepWhatTheBuyerSaysOfAnOpenOrder() {
+  void shouldStoreTheBuyerDetailsOfAnOpenOrder() {
     TestShop shop = TestShop.open(server, "said");
     Opened order = shop.order("Stalls-A-1");
 
@@ -79,7 +79,7 @@ class BuyersTest {
   }
 
   @Test
-  void shouldHandOutAndForgetAllAboutAPerson() {
+  void shouldExportAndEraseAllDataOfAPerson() {
     TestShop shop = TestShop.open(server, "forgetful");
     Opened first = shop.order("Stalls-A-1");
     Opened second = shop.order("Stalls-A-3");
@@ -98,7 +98,7 @@ class BuyersTest {
   }
 
   @Test
-  void shouldKeepPaidBuyersForSoManyDaysAfterTheShow() {
+  void shouldKeepPaidBuyersForTheRetentionPeriodAfterTheShow() {
     TestShop shop = TestShop.open(server, "dated");
     String show = "{\"startsAt\":\"2099-03-05T19:30:00Z\"}";
     succeeded(server.put(shop.path("/show"), show));
@@ -118,7 +118,7 @@ class BuyersTest {
     "\u0dc1\u0dca\u200d\u0dbb\u0dd3, \u0dc1\u0dca\u200d\u0dbb\u0dd3",
     "\u202aAda\u202c, Ada"
   })
-  void shouldCallBuyersAsTheyWriteThemselves(String typed, String kept) {
+  void shouldKeepTheSpellingOfABuyersName(String typed, String kept) {
     TestShop shop = TestShop.open(server, "called-" + kept.hashCode());
     Opened order = shop.order("Stalls-A-1");
 
@@ -129,7 +129,7 @@ class BuyersTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAnAddress() {
+  void shouldReportAnInvalidAddress() {
     TestShop shop = TestShop.open(server, "wrong");
     Opened order = shop.order("Stalls-A-1");
 
@@ -144,7 +144,7 @@ class BuyersTest {
   }
 
   @Test
-  void shouldSayThatNobodyGetsMailWithoutAMailServer() {
+  void shouldReportThatNobodyGetsMailWithoutAMailServer() {
     TestShop shop = TestShop.open(server, "mailless");
     Opened order = shop.buy("Stalls-A-1");
     succeeded(say(shop, order, "Ada", "ada@example.org"));

@@ -195,7 +195,7 @@ class CheckoutTest {
   }
 
   @Test
-  void shouldForgetARemovedAddressOnceItIsCorrected() {
+  void shouldEraseARemovedAddressOnceItIsCorrected() {
     TestShop shop = limitedToTwo("replaced");
     Opened first = shop.order("Stalls-A-1", "Stalls-A-2");
     succeeded(pay(shop, first, "{'mail':'removed@example.org'}"));
@@ -255,7 +255,7 @@ class CheckoutTest {
   }
 
   @Test
-  void shouldRequireAnAddressForTheLimitIfAskedTo() {
+  void shouldRequireAnAddressForTheLimitIfConfigured() {
     TestShop shop = limitToTwo(open("nameless", "{'limitByMail':true}"));
 
     assertThat(shop.pay(shop.order("Stalls-A-1"), TestCard.SUCCEEDS).code())

@@ -52,7 +52,7 @@ class PersonCopyTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NAME, "O'Neil \"Quote\" \\ Sons", "🎭 Ἀθηνᾶ"})
-  void shouldHandOutNamesAsTheyAreWritten(String name) {
+  void shouldExportNamesAsTheyAreWritten(String name) {
     String own = "names" + Integer.toHexString(name.hashCode());
     String mail = own + "@example.org";
     TestShop shop = TestShop.open(server, own);
@@ -74,7 +74,7 @@ class PersonCopyTest {
   }
 
   @Test
-  void shouldHandOutOrdersWithPlacesPricesAndMoney() {
+  void shouldExportOrdersWithPlacesPricesAndMoney() {
     TestShop shop = TestShop.open(server, "priced");
     Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     say(shop, order, NAME, "priced@example.org");
@@ -99,7 +99,7 @@ class PersonCopyTest {
   }
 
   @Test
-  void shouldHandOutWhatTheDoorHasNoted() {
+  void shouldExportCheckInScans() {
     TestShop shop = TestShop.open(server, "noted");
     Opened order = shop.buy("Stalls-A-1");
     say(shop, order, NAME, "noted@example.org");
@@ -142,7 +142,7 @@ class PersonCopyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldHandOutAndForgetPeopleOfDeletedEvents(boolean forgotten) {
+  void shouldExportAndErasePeopleOfDeletedEvents(boolean forgotten) {
     String event = forgotten ? "long-gone" : "gone";
     String mail = event + "@example.org";
     TestShop shop = TestShop.open(server, event);
@@ -162,7 +162,7 @@ class PersonCopyTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void shouldReadAndForgetANameWithoutAnAddressOfADeletedEvent(boolean forgotten) {
+  void shouldReadAndEraseANameWithoutAnAddressOfADeletedEvent(boolean forgotten) {
     String name = "O'Neil \"Quote\" " + forgotten;
     TestShop shop = TestShop.open(server, forgotten ? "nameless" : "addressless");
     Opened order = shop.buy("Stalls-A-1");
@@ -177,7 +177,7 @@ class PersonCopyTest {
   }
 
   @Test
-  void shouldFindAndForgetToWhomAReceiptOfADeletedEventIsMadeOut() {
+  void shouldFindAndEraseTheReceiptRecipientOfADeletedEvent() {
     TestShop shop = TestShop.open(server, "invoiced");
     Opened order = shop.buy("Stalls-A-1");
     String recipient = shop.path("/orders/" + order.order() + "/receipt/recipient");

@@ -53,7 +53,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldTellTheLifeOfAnOrder() {
+  void shouldPublishTheLifecycleOfAnOrder() {
     TestShop shop = TestShop.open(server, "gala");
     ChangeFollower orders = new ChangeFollower(server, "&types=order&limit=2");
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
@@ -81,7 +81,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldTellBookingsAndBlocksButNoHolds() {
+  void shouldPublishBookingsAndBlocksButNoHolds() {
     TestShop shop = TestShop.open(server, "gala");
     ChangeFollower all = new ChangeFollower(server, "");
     ChangeFollower holds = new ChangeFollower(server, "&types=hold");
@@ -105,7 +105,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldTellOfANewDateAndThatAShowIsCalledOff() {
+  void shouldPublishANewDateAndACancellation() {
     server.createEvent("gala");
     server.createEvent("other");
     ChangeFollower gala =
@@ -120,7 +120,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldTellEachScanOnce() {
+  void shouldPublishEachScanOnce() {
     server.createEvent("gala");
     book("gala", "club", "{\"label\":\"Floor\",\"quantity\":3}");
     int floor =
@@ -156,7 +156,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldTellEachChangeOnceAndInOrderWhileEventsMove() throws InterruptedException {
+  void shouldPublishEachChangeOnceAndInOrderWhileEventsMove() throws InterruptedException {
     long seed = TestSeed.first();
     Random random = new Random(seed);
     List<String> events = List.of("one", "two", "three");
@@ -198,7 +198,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldTellTheSameOfAnEventThatIsForgotten() {
+  void shouldPublishTheSameChangesAfterAnEventIsPurged() {
     TestShop shop = TestShop.open(server, "gala");
     ChangeFollower before = new ChangeFollower(server, "&types=order,place");
     ChangeFollower after = new ChangeFollower(server, "&types=order,place");
@@ -212,7 +212,7 @@ class ChangesTest {
   }
 
   @Test
-  void shouldAnswerWhoWaitsAsSoonAsSomethingChanges() {
+  void shouldCompleteALongPollAsSoonAsSomethingChanges() {
     server.createEvent("gala");
     String cursor = new ChangeFollower(server, "").cursor;
     CompletableFuture<Response> waiting =

@@ -109,7 +109,7 @@ class WebhooksTest {
   }
 
   @Test
-  void shouldSignAsStandardWebhooksSays() throws GeneralSecurityException {
+  void shouldSignPerTheStandardWebhooksSpecification() throws GeneralSecurityException {
     String secret = (String) set("").json("secret");
     book("gala", "Stalls-A-1");
 
@@ -123,7 +123,7 @@ class WebhooksTest {
   }
 
   @Test
-  void shouldPostOnlyWhatIsNewAndWanted() {
+  void shouldPostOnlyNewChangesOfSubscribedTypes() {
     server.createEvent("other");
     book("gala", "Stalls-A-1");
     set(",\"types\":[\"place.booked\"],\"events\":[\"gala\"]");
@@ -137,7 +137,7 @@ class WebhooksTest {
   }
 
   @Test
-  void shouldGoOnPastAChangeThatTheShopRefuses() {
+  void shouldContinuePastAChangeThatTheShopRejects() {
     takes = body -> !body.contains("Stalls-A-1");
     set("");
     book("gala", "Stalls-A-1");
@@ -152,7 +152,7 @@ class WebhooksTest {
   }
 
   @Test
-  void shouldDeliverWhatWaitedAfterARestart() throws IOException {
+  void shouldDeliverTheBacklogAfterARestart() throws IOException {
     takes = _ -> false;
     set("");
     book("gala", "Stalls-A-1");
@@ -188,7 +188,7 @@ class WebhooksTest {
   }
 
   @Test
-  void shouldSendOneAgainWhenAsked() {
+  void shouldResendAChangeOnRequest() {
     set("");
     book("gala", "Stalls-A-1");
     Until.holds("it is noted", () -> !deliveries("delivered").isEmpty());
@@ -205,7 +205,7 @@ class WebhooksTest {
   }
 
   @Test
-  void shouldRefuseAnAddressInTheOwnNetworkThatTheConfigurationDoesNotName() {
+  void shouldRejectAnInternalAddressThatIsNotConfigured() {
     Response refused = server.put("/v1/webhooks/shop", "{\"url\":\"https://127.0.0.2:9/\"}");
 
     assertThat(refused.body()).contains("webhooks.own-network");

@@ -21,7 +21,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldNotSellWhatIsBlockedInABasketAndSaySo() {
+  void shouldNotSellABlockedSeatInABasketAndReportIt() {
     TestShop shop = TestShop.open(server, "basket");
     String token = shop.holdToken("Stalls-A-1");
 
@@ -39,7 +39,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldSayThatAnOrderIsFinishedAllTheSame() {
+  void shouldNoteThatAnOpenOrderStillGetsABlockedSeat() {
     TestShop shop = TestShop.open(server, "ordered");
     shop.order("Stalls-A-1");
 
@@ -51,7 +51,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldCountThePlacesOfAnAreaThatSomebodyHas() {
+  void shouldCountTheTakenPlacesOfABlockedArea() {
     TestShop shop = TestShop.open(server, "area");
     String floor = "{\"holdToken\":\"%s\",\"objects\":[{\"label\":\"Floor\",\"quantity\":%d}]}";
     String token = server.token();
@@ -68,7 +68,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldSayNothingOfWhatNobodyHas() {
+  void shouldAddNoNoteForABlockedFreeSeat() {
     TestShop shop = TestShop.open(server, "nobody");
 
     assertThat(block(shop, "Stalls-A-1").list("objects"))
@@ -76,7 +76,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldSayWhatStillKeepsASeatFromBeingSold() {
+  void shouldReportThatASeatIsStillBlocked() {
     TestShop shop = TestShop.open(server, "still");
     block(shop, "Stalls-A-1");
 
@@ -90,7 +90,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldSayThatOpenOrdersKeepTheirPrices() {
+  void shouldReportThatOpenOrdersKeepTheirPrices() {
     TestShop shop = TestShop.open(server, "dearer");
     String path = shop.path("/prices");
     String dearer = TestShop.PRICES.replace("3000", "9900");
@@ -103,7 +103,7 @@ class AnswersTest {
   }
 
   @Test
-  void shouldSayHowLongAnOrderCanBePaidWhenItsHoldIsExtended() {
+  void shouldReportThePaymentDeadlineWhenAnOrdersHoldIsExtended() {
     TestShop shop = TestShop.open(server, "extended");
     String token = shop.holdToken("Stalls-A-1");
     String path = "/v1/hold-tokens/" + token + "/extensions";

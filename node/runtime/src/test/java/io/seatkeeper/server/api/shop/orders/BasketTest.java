@@ -67,7 +67,7 @@ class BasketTest {
   }
 
   @Test
-  void shouldOpenPayAndGiveBackAllAsOne() {
+  void shouldOpenPayAndRefundAllOrdersAsOne() {
     Response basket = succeeded(open(",\"reference\":\"cart-17\""));
     assertThat(basket.number("total")).isEqualTo(3 * 6750);
 
@@ -104,7 +104,7 @@ class BasketTest {
   }
 
   @Test
-  void shouldFinishWhatALostNodeHasBookedHalf() {
+  void shouldFinishABasketThatALostNodeBookedInPart() {
     Response basket = succeeded(open(""));
     String first =
         new JsonObject(basket.body()).getJsonArray("orders").getJsonObject(0).getString("order");
@@ -148,7 +148,7 @@ class BasketTest {
   }
 
   @Test
-  void shouldFindOrdersByWhatTheShopSaidAlsoAfterAMove() throws InterruptedException {
+  void shouldFindOrdersByShopReferenceAlsoAfterAMove() throws InterruptedException {
     TestShop show = shows.getFirst();
     String said =
         "{\"holdToken\":\"%s\",\"reference\":\"cart-17\",\"metadata\":{\"customer\":\"\\u00fc47:11\"}}"

@@ -134,7 +134,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowWhatWasGivenBackInPart() {
+  void shouldShowAPartialReturn() {
     TestShop shop = open("part");
     Opened order = sold(shop);
 
@@ -159,7 +159,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowWhatWasGivenBackAndPaidOut() {
+  void shouldShowARefundedCancellation() {
     TestShop shop = open("whole");
     Opened order = sold(shop);
 
@@ -183,7 +183,7 @@ class EverywhereTest {
   }
 
   @Test
-  void shouldShowAShowThatIsCalledOff() {
+  void shouldShowACancelledShow() {
     TestShop shop = open("off");
     Opened order = sold(shop);
 

@@ -18,7 +18,7 @@ class OrdersTest {
   @Started private static TestServer server;
 
   @Test
-  void shouldFreezeWhatTicketsCostWhenAnOrderIsOpened() {
+  void shouldFreezePricesWhenAnOrderIsOpened() {
     TestShop shop = TestShop.open(server, "frozen");
     String token = shop.holdToken("Stalls-A-1", "Stalls-A-2");
     String body =
@@ -70,7 +70,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldNameTheSameOrderWhenItIsAskedForAgain() {
+  void shouldReturnTheSameOrderForARepeatedRequest() {
     TestShop shop = TestShop.open(server, "again");
     String token = shop.holdToken("Stalls-A-1");
     String body = "{\"holdToken\":\"" + token + "\"}";
@@ -86,7 +86,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldShowAnOrderToWhoHasItsKeyOnly() {
+  void shouldShowAnOrderOnlyWithItsKey() {
     TestShop shop = TestShop.open(server, "secret");
     Opened order = shop.order("Stalls-A-1");
     Opened other = shop.order("Stalls-A-2");
@@ -108,7 +108,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldFreeThePlacesOfAnOrderThatItsBuyerGivesUp() {
+  void shouldReleaseThePlacesOfAnOrderThatItsBuyerCancels() {
     TestShop shop = TestShop.open(server, "given-up");
     Opened order = shop.order("Stalls-A-1");
 
@@ -212,7 +212,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldLeaveTheSeatsOfAFailedOrderToTheTokenAndOwnUpToItsLateMoney() {
+  void shouldKeepAFailedOrdersSeatsHeldAndOweItsLatePayment() {
     TestShop shop = TestShop.open(server, "failed");
     Opened order = shop.order("Stalls-A-1");
 
@@ -226,7 +226,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldFreeThePlacesOfAPaymentThatWasGivenUp() {
+  void shouldReleaseThePlacesOfAVoidedPayment() {
     TestShop shop = TestShop.open(server, "void");
     Opened order = shop.order("Stalls-A-1");
     succeeded(shop.step(order, "confirmation", "{\"payment\":\"own-1\"}"));
@@ -281,7 +281,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldOpenOrdersOnWhatWasHeldInAPresaleThatIsOver() {
+  void shouldOpenOrdersForHoldsFromAPresaleThatIsOver() {
     server.createEvent("house-of-the-late");
     succeeded(server.post("/v1/events", "{\"key\":\"late\",\"chart\":\"house\",\"draft\":true}"));
     String schedule =
@@ -312,7 +312,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldSayWhichOrderedPlacesThereAreNot() {
+  void shouldReportUnknownOrderedPlaces() {
     TestShop shop = TestShop.open(server, "unknown");
     String body =
         """
@@ -327,7 +327,7 @@ class OrdersTest {
   }
 
   @Test
-  void shouldGiveAnOpenPageOfTheLastReleaseLinksThatItCanTakeApart() {
+  void shouldGiveAnOpenPageOfTheLastReleaseLinksThatItCanParse() {
     TestShop shop = TestShop.open(server, "left-open");
     Opened order = shop.buy("Stalls-A-1");
     String path = shop.path("/orders/" + order.order());

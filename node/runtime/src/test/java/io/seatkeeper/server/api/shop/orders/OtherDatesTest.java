@@ -59,7 +59,7 @@ class OtherDatesTest {
   }
 
   @Test
-  void shouldSayWhyABuyerCannotBeMovedSomewhere() {
+  void shouldExplainWhyABuyerCannotBeMovedSomewhere() {
     TestShop shop = TestShop.open(server, "festival.first");
     Opened order = shop.buy("Stalls-A-1");
     server.createEvent("festival.free");

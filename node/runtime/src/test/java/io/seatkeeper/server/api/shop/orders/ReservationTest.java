@@ -65,7 +65,7 @@ class ReservationTest {
   }
 
   @Test
-  void shouldTellTheBankDetails() {
+  void shouldEmailTheBankDetails() {
     TestShop shop = TestShop.open(server, "details");
 
     Opened order = reserve(shop, shop.order("Stalls-A-1"));
@@ -82,7 +82,7 @@ class ReservationTest {
   }
 
   @Test
-  void shouldTellThatTheReservationHasExpired() {
+  void shouldNotifyThatTheReservationHasExpired() {
     TestShop shop = TestShop.open(server, "expired");
     reserve(shop, shop.order("Stalls-A-1"));
 
@@ -157,7 +157,7 @@ class ReservationTest {
   }
 
   @Test
-  void shouldTellOfANewTime() {
+  void shouldNotifyOfANewTime() {
     TestShop shop = TestShop.open(server, "moved");
     reserve(shop, shop.order("Stalls-A-1"));
     put(shop.path("/show"), "{'startsAt':'2099-03-05T19:30:00Z'}");

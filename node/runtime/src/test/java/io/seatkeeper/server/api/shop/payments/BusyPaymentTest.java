@@ -34,7 +34,7 @@ class BusyPaymentTest {
   @TempDir private Path directory;
 
   @Test
-  void shouldTellABuyerWhoHasPaidHoweverMuchThereIsToDo() throws Exception {
+  void shouldRespondToAPayingBuyerUnderOverload() throws Exception {
     ServerConfig config = TestServer.adjustableConfig(directory).withBounds(onePlace());
     WatchedProvider watched = new WatchedProvider(1, config.node().time());
     PaymentSettings settings =

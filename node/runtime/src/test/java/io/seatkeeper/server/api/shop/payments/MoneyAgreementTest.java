@@ -74,7 +74,7 @@ class MoneyAgreementTest {
 
   @ParameterizedTest
   @CsvSource({"JPY,0", "EUR,2", "KWD,3"})
-  void shouldTellTheSameAmountsEverywhere(String currency, int digits) throws Exception {
+  void shouldReportTheSameAmountsEverywhere(String currency, int digits) throws Exception {
     String event = "money-" + currency.toLowerCase(Locale.ROOT);
     TestShop shop = TestShop.open(server, event);
     Tariff tariff =

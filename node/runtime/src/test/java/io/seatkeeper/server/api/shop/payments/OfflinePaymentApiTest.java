@@ -63,7 +63,7 @@ class OfflinePaymentApiTest {
   }
 
   @Test
-  void shouldKeepTheFirstChoiceHoweverOftenItIsAsked() {
+  void shouldKeepTheFirstChoiceOnRepeatedRequests() {
     TestShop shop = shop("chosen", TRANSFER + ",\"counter\":{\"days\":3}");
     Opened order = shop.order("Stalls-A-1");
 
@@ -86,7 +86,7 @@ class OfflinePaymentApiTest {
   }
 
   @Test
-  void shouldNotTakeCardsWhereTheOrganiserWantsNone() {
+  void shouldRejectCardsWhenTheOrganiserDisablesThem() {
     TestShop shop = shop("no-cards", "\"card\":false," + TRANSFER);
     Opened order = shop.order("Stalls-A-1");
 
@@ -100,7 +100,7 @@ class OfflinePaymentApiTest {
   }
 
   @Test
-  void shouldTellTheAccountToTheBuyerAlone() {
+  void shouldShowTheBankAccountToTheBuyerOnly() {
     TestShop shop = shop("told", TRANSFER);
     Opened order = shop.order("Stalls-A-1");
     succeeded(chosen(shop, order, "transfer"));
@@ -130,7 +130,7 @@ class OfflinePaymentApiTest {
   }
 
   @Test
-  void shouldTakeAndReturnMoneyOnceHoweverOftenItIsAsked() {
+  void shouldCollectAndRefundOnceOnRepeatedRequests() {
     TestShop shop = shop("repeated", TRANSFER);
     Opened order = shop.order("Stalls-A-1");
     String till = till("Foyer");
@@ -148,7 +148,7 @@ class OfflinePaymentApiTest {
   }
 
   @Test
-  void shouldMissOnlyTheMoneyThatWasReturnedForAPart() {
+  void shouldDeductOnlyThePartialRefundFromTheTill() {
     TestShop shop = shop("in-parts", TRANSFER);
     Opened order = shop.order("Stalls-A-1", "Stalls-A-2");
     String till = till("Foyer");
@@ -180,7 +180,7 @@ class OfflinePaymentApiTest {
   }
 
   @Test
-  void shouldFindOrdersByWhatABankShows() {
+  void shouldFindOrdersByTheBankStatementText() {
     TestShop shop = shop("found", TRANSFER);
     Opened order = shop.order("Stalls-A-1");
     succeeded(chosen(shop, order, "transfer"));

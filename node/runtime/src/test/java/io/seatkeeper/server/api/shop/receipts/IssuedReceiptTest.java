@@ -65,7 +65,7 @@ class IssuedReceiptTest {
   }
 
   @Test
-  void shouldCallAReturnedTicketWhatItWasSoldAs() {
+  void shouldKeepTheOriginalDescriptionOfAReturnedTicket() {
     TestShop shop = TestShop.open(server, "gala");
     Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     put(shop.path("/prices"), TestShop.PRICES.replace("Adult", "Full price"));
@@ -90,7 +90,7 @@ class IssuedReceiptTest {
   }
 
   @Test
-  void shouldKeepItsNumberWhenAnEarlierEventOfItsKeyIsForgotten() {
+  void shouldKeepItsNumberWhenAnEarlierEventOfItsKeyIsPurged() {
     TestShop.open(server, "gala").delete();
     TestShop shop = TestShop.open(server, "gala");
     Opened order = shop.buy("Stalls-A-1");

@@ -34,7 +34,7 @@ class ReceiptAgreementTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void shouldComeToWhatOrdersCost(boolean included) {
+  void shouldAddUpToTheOrderTotals(boolean included) {
     TestShop shop = TestShop.open(server, included ? "included" : "on-top");
     String taxes =
         """

@@ -63,7 +63,7 @@ class ReceiptTest {
   }
 
   @Test
-  void shouldTellTheTaxByRate() {
+  void shouldItemiseTheTaxByRate() {
     TestShop shop = shop("rates", EUROPE);
     Response receipts = receipts(shop, shop.buy("Stalls-A-1", "Stalls-A-2"));
 
@@ -178,7 +178,7 @@ class ReceiptTest {
   }
 
   @Test
-  void shouldSayHowTheMoneyCame() {
+  void shouldStateThePaymentMethod() {
     TestShop shop = shop("transfer", EUROPE);
     succeeded(
         server.put(
@@ -221,7 +221,7 @@ class ReceiptTest {
   }
 
   @Test
-  void shouldNotTellAReaderWhoBuyersAre() {
+  void shouldHideBuyersFromAReader() {
     TestShop shop = shop("reader", EUROPE);
     Opened order = shop.buy("Stalls-A-1");
     Response made = succeeded(server.post("/v1/keys", "{\"name\":\"reader\",\"role\":\"reader\"}"));

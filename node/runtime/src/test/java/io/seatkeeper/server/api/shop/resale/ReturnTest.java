@@ -83,7 +83,7 @@ class ReturnTest {
   }
 
   @Test
-  void shouldGiveTheSeatBackWhenTheOfferIsWithdrawn() {
+  void shouldRestoreTheSeatWhenTheOfferIsWithdrawn() {
     TestResale resale = node.open("withdrawn", 1);
     Opened seller = resale.sell("seller@example.org", "A-1");
     Link fan = resale.join("fan@example.org", 1);

@@ -51,7 +51,7 @@ class TransferTest {
   }
 
   @Test
-  void shouldGiveTheRecipientANewCodeAndTellTheDoor() {
+  void shouldGiveTheRecipientANewCodeAndUpdateTheDoorList() {
     TestResale resale = node.open("code", 2);
     Opened sender = resale.sell("sender@example.org", "A-1", "A-2");
     String old = resale.tickets(sender).getFirst().getString("code");
@@ -158,7 +158,7 @@ class TransferTest {
   }
 
   @Test
-  void shouldTellTheRecipientOfANewSeatAndKeepTheLinkWorking() {
+  void shouldNotifyTheRecipientOfANewSeatAndKeepTheLinkWorking() {
     TestResale resale = node.open("moved", 2);
     Opened sender = resale.sell("sender@example.org", "A-1");
     Link ticket = received(resale, sender, invite(resale, sender, "moved@example.org"));
@@ -197,7 +197,7 @@ class TransferTest {
   }
 
   @Test
-  void shouldTellTheRecipientOfANewDate() {
+  void shouldNotifyTheRecipientOfANewDate() {
     TestResale resale = node.open("postponed", 1);
     startIn(resale, Duration.ofDays(10));
     Opened sender = resale.sell("sender@example.org", "A-1");
@@ -212,7 +212,7 @@ class TransferTest {
   }
 
   @Test
-  void shouldTellTheRecipientOfACancellationAndRefundThePayer() {
+  void shouldNotifyTheRecipientOfACancellationAndRefundThePayer() {
     TestResale resale = node.open("storm", 1);
     Opened sender = resale.sell("payer@example.org", "A-1");
     received(resale, sender, invite(resale, sender, "guest@example.org"));

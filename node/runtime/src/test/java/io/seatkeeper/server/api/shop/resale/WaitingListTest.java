@@ -51,7 +51,7 @@ class WaitingListTest {
   }
 
   @Test
-  void shouldTellSeatsFromStandingPlaces() {
+  void shouldDistinguishSeatsFromStandingPlaces() {
     node.open("seated", 1);
     TestResale.openStanding(node.server(), "unseated", 5);
 
@@ -150,7 +150,7 @@ class WaitingListTest {
   }
 
   @Test
-  void shouldSkipAndForgetAFanWhoseDataWasErased() {
+  void shouldSkipAndRemoveAFanWhoseDataWasErased() {
     TestResale resale = node.open("erased", 1);
     Opened first = resale.sell("buyer@example.org", "A-1");
     resale.join("gone@example.org", 1);

@@ -93,7 +93,7 @@ class DoorNamesTest {
   }
 
   @Test
-  void shouldForgetWhoWasForgotten() {
+  void shouldRemoveTheNameOfAnErasedBuyer() {
     show("forgotten", SOON, "Ada");
     String pass = pass("forgotten");
     assertThat(names(places(pass, "forgotten"))).isNotEmpty();

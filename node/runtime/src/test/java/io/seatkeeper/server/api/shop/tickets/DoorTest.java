@@ -67,7 +67,7 @@ class DoorTest {
   }
 
   @Test
-  void shouldListWhoMayComeIn() {
+  void shouldListValidTickets() {
     TestShop shop = TestShop.open(server, "listed");
     Opened paid = shop.buy("Stalls-A-1", "Stalls-A-2");
     shop.order("Stalls-B-1");
@@ -86,7 +86,7 @@ class DoorTest {
   }
 
   @Test
-  void shouldEndAllPassesForAnEvent() {
+  void shouldRevokeAllScannerCodesOfAnEvent() {
     server.createEvent("lost");
     server.createEvent("other");
     String both =
@@ -106,7 +106,7 @@ class DoorTest {
   }
 
   @Test
-  void shouldEndPassesWithTheirKey() {
+  void shouldRevokeScannerCodesWithTheirKey() {
     server.createEvent("guarded");
     String key =
         (String)
@@ -126,7 +126,7 @@ class DoorTest {
   }
 
   @Test
-  void shouldTellOnlyWhatHasChanged() {
+  void shouldSendOnlyChanges() {
     TestShop shop = TestShop.open(server, "changing");
     Opened order = shop.buy("Stalls-A-1");
     String pass = pass("changing", "North");
@@ -183,7 +183,7 @@ class DoorTest {
   }
 
   @Test
-  void shouldForgetTheScansOfADeletedEvent() {
+  void shouldPurgeTheScansOfADeletedEvent() {
     server.createEvent("passing");
     succeeded(scans(pass("passing", "North"), "passing", PHONE, 0, scan(1, 100)));
 
@@ -197,7 +197,7 @@ class DoorTest {
   }
 
   @Test
-  void shouldOpenNothingElse() {
+  void shouldLimitAScannerCodeToItsOwnEventsCheckIn() {
     server.createEvent("mine");
     server.createEvent("theirs");
     String pass = pass("mine", "North");
@@ -210,7 +210,7 @@ class DoorTest {
   }
 
   @Test
-  void shouldSayWhatIsWrongWithAPass() {
+  void shouldReportWhyAScannerCodeIsInvalid() {
     server.createEvent("timed");
     String body =
         "{\"events\":[\"timed\"],\"entrance\":\"North\",\"until\":\"2020-01-01T00:00:00Z\"}";

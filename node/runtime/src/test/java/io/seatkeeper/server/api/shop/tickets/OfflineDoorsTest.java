@@ -23,7 +23,7 @@ class OfflineDoorsTest {
   @TempDir Path directory;
 
   @Test
-  void shouldMergeWhatAllDoorsHaveScanned() throws Exception {
+  void shouldMergeTheScansOfAllDoors() throws Exception {
     try (TestServer server = TestServer.start(directory)) {
       server.createEvent("show");
       List<OfflinePhone> phones = new ArrayList<>();

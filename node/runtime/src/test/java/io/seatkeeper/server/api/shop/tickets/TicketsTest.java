@@ -113,7 +113,7 @@ class TicketsTest {
   }
 
   @Test
-  void shouldShowATicketAloneToWhoHasItsLink() {
+  void shouldShowOnlyOneTicketThroughItsLink() {
     Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     List<JsonObject> all = items(tickets(order.order(), "?key=" + order.key()));
     String own = all.getFirst().getString("link").replaceFirst(".*=", "");
@@ -133,7 +133,7 @@ class TicketsTest {
   }
 
   @Test
-  void shouldSayThatATicketWasCancelled() {
+  void shouldReportThatATicketWasCancelled() {
     Opened order = shop.buy("Stalls-A-1");
     JsonObject ticket = items(tickets(order.order(), "?key=" + order.key())).getFirst();
     succeeded(shop.step(order, "cancellation", "{}"));
@@ -147,7 +147,7 @@ class TicketsTest {
   }
 
   @Test
-  void shouldNameTheTicketThatIsNotThere() {
+  void shouldReportAnUnknownTicket() {
     Opened order = shop.buy("Stalls-A-1");
 
     for (String name : List.of("x", "99999-0", "-1", "1-0-0", "99999999-99999")) {
@@ -158,7 +158,7 @@ class TicketsTest {
 
   /** The text looks like a reference that people type in small letters. */
   @Test
-  void shouldHaveTicketsForWhatAShopHasBookedItself() throws GeneralSecurityException {
+  void shouldHaveTicketsForAShopsOwnBookings() throws GeneralSecurityException {
     String body =
         "{\"order\":\"till2027\",\"objects\":[\"Stalls-A-3\",{\"label\":\"Floor\",\"quantity\":2}]}";
     succeeded(server.post(shop.path("/bookings"), body));
@@ -193,7 +193,7 @@ class TicketsTest {
   }
 
   @Test
-  void shouldPrintWhatThePageShows() throws IOException, InterruptedException {
+  void shouldPrintTheSameTicketsAsThePage() throws IOException, InterruptedException {
     Opened order = shop.buy("Stalls-A-1", "Stalls-A-2");
     String path = shop.path("/orders/" + order.order() + "/tickets.pdf?key=" + order.key());
     URI address = URI.create("http://localhost:" + server.port() + path);

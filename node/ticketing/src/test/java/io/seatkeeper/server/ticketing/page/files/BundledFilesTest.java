@@ -19,7 +19,7 @@ class BundledFilesTest {
   }
 
   @Test
-  void shouldNameWhatWasMadeOfTheseModules() {
+  void shouldListTheBundlesBuiltFromTheCurrentModules() {
     assertThat(BundledFiles.currentNames(CONTENTS, own(MODULE)))
         .containsExactly("main.js", "base.js");
   }

@@ -28,7 +28,7 @@ class StaticFilesTest {
   }
 
   @Test
-  void shouldNameTheFolderAfterWhatIsInIt() {
+  void shouldNameTheFolderAfterItsContent() {
     assertThat(with("one").folder())
         .matches("/page/[0-9a-f]{12}/")
         .isEqualTo(with("one").folder())
